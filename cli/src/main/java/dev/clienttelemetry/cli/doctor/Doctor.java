@@ -151,7 +151,7 @@ public final class Doctor {
                 examination.reports(),
                 snapshot.timeMs(),
                 finding -> visibility(examination, finding),
-                lostOffsets::lastOffsets);
+                lostOffsets::remedy);
         return new Diagnosis(
                 lifecycle.findings(),
                 lifecycle.resolved(),

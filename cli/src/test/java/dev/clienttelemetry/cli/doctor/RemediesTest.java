@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the doctor's sources, so that it also covers the remedies that no other test provokes. */
 class RemediesTest {
+    private static final Path SOURCES = Path.of("src/main/java/dev/clienttelemetry/cli/doctor");
+
     /** For each step that can lose data, the words that must stand in the same sentence to make it safe. */
     private static final Map<String, String> CONDITIONS = Map.of(
             "--execute", "If it prints the right offsets, replace --dry-run with --execute",
@@ -48,7 +50,7 @@ class RemediesTest {
     @Test
     void everyStepThatCanLoseDataHasItsOwnCondition() throws IOException {
         List<String> sentences = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/clienttelemetry/cli/doctor"))) {
+        try (Stream<Path> files = Files.walk(SOURCES)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 sentences.addAll(sentences(Files.readString(file)));
             }
@@ -56,6 +58,15 @@ class RemediesTest {
 
         assertThat(sentences).filteredOn(each -> !isSafe(each)).isEmpty();
         assertThat(CONDITIONS.keySet()).allMatch(step -> sentences.stream().anyMatch(each -> contains(each, step)));
+    }
+
+    @Test
+    void noRuleNamesTheToolForConsumerGroupsItself() throws IOException {
+        try (Stream<Path> files = Files.walk(SOURCES)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .filteredOn(file -> !file.endsWith("Remedies.java"))
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("'kafka-consumer-groups.sh"));
+        }
     }
 
     @ParameterizedTest

@@ -37,8 +37,7 @@ final class HungConsumer implements Cause {
     /** Returns the instances that would stall a partition if they stopped polling. */
     private static Stream<Instance> suspects(ObservedConsumer consumer, ConsumedPartition partition) {
         Optional<Instance> assignee = consumer.instance(partition);
-        boolean hasSingleOwner =
-                partition.owner().isPresent() && consumer.group().orElseThrow().type() != GroupType.SHARE;
+        boolean hasSingleOwner = partition.owner().isPresent() && consumer.groupType() != GroupType.SHARE;
         if (hasSingleOwner) {
             return assignee.stream();
         }

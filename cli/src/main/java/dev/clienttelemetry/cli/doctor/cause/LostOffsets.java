@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -45,7 +46,7 @@ public final class LostOffsets {
     private record Key(String groupId, TopicPartition partition) {}
 
     /** A committed offset, with the end offset and the partition's owner in the last sample that had it. */
-    private record Lost(long timeMs, String topicId, double offset, double end, String ownerId) {}
+    private record Lost(long timeMs, GroupType type, String topicId, double offset, double end, String ownerId) {}
 
     private record Jump(long timeMs, double from, double to) {}
 
@@ -82,6 +83,7 @@ public final class LostOffsets {
                         new Key(before.id(), each.id()),
                         new Lost(
                                 snapshot.timeMs(),
+                                before.type(),
                                 topic.id(),
                                 each.committed().latest(),
                                 each.log().end().latest(),
@@ -137,8 +139,24 @@ public final class LostOffsets {
                 && lost.containsKey(new Key(groupId, new TopicPartition(topic, partition)));
     }
 
+    /** Returns what to do about a group that has lost offsets, and has not committed again. */
+    public String remedy(String groupId) {
+        GroupType type = lost.entrySet().stream()
+                .filter(entry -> entry.getKey().groupId().equals(groupId))
+                .map(entry -> entry.getValue().type())
+                .findAny()
+                .orElse(GroupType.UNKNOWN);
+        Map<TopicPartition, Long> offsets = lastOffsets(groupId);
+        return "Without offsets, the group starts according to " + Remedies.autoOffsetReset(type) + "."
+                + (offsets.isEmpty() ? "" : describeReturn(type, offsets));
+    }
+
+    private static String describeReturn(GroupType type, Map<TopicPartition, Long> offsets) {
+        return " If the group should continue from its last committed offsets, " + Remedies.resetTo(type, offsets);
+    }
+
     /** Returns the lost offsets of a group in the partitions that still exist, and in which it has not committed again. */
-    public Map<TopicPartition, Long> lastOffsets(String groupId) {
+    private Map<TopicPartition, Long> lastOffsets(String groupId) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         lost.forEach((key, each) -> {
             Topic topic = topics.get(key.partition().topic());
@@ -189,8 +207,10 @@ public final class LostOffsets {
                         forward.isEmpty()
                                 ? "The group is consuming these records again."
                                 : "The group has skipped these records, unless the application stores its own positions.")
-                .remedy("Find out whether the group or its offsets were deleted, or whether the offsets expired"
-                        + " (offsets.retention.minutes). If the group should continue from its last committed offsets, "
-                        + Remedies.resetTo(lastOffsets));
+                .remedy("Find out whether the group or its offsets were deleted, "
+                        + (consumer.groupType() == GroupType.SHARE
+                                ? "after which the group starts according to share.auto.offset.reset."
+                                : "or whether the offsets expired (offsets.retention.minutes).")
+                        + describeReturn(consumer.groupType(), lastOffsets));
     }
 }

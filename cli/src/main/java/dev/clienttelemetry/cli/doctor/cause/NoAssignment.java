@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -84,10 +85,12 @@ final class NoAssignment implements Cause {
                                 partition.id() + " has now been assigned, but the group has not committed an offset"
                                         + " in it yet.",
                                 "If no commit follows, look for an exception in the application's log. "
-                                        + skipRisk(Symptoms.lagging(symptoms.consumer()).stream()
-                                                .filter(NoAssignment::awaitsFirstCommit)
-                                                .map(ConsumedPartition::id)
-                                                .toList()))
+                                        + skipRisk(
+                                                symptoms.consumer().groupType(),
+                                                Symptoms.lagging(symptoms.consumer()).stream()
+                                                        .filter(NoAssignment::awaitsFirstCommit)
+                                                        .map(ConsumedPartition::id)
+                                                        .toList()))
                         .at(partition));
     }
 
@@ -112,14 +115,15 @@ final class NoAssignment implements Cause {
                 ? "Consumers notice an added partition after metadata.max.age.ms, 5 minutes by default. " + restart
                 : restart + "The group will resume at its committed offset "
                         + (long) unassigned.committed().latest() + ". ";
-        return withoutCommit.isEmpty() ? remedy.strip() : remedy + skipRisk(withoutCommit);
+        return withoutCommit.isEmpty() ? remedy.strip() : remedy + skipRisk(consumer.groupType(), withoutCommit);
     }
 
-    private static String skipRisk(List<TopicPartition> withoutCommit) {
-        return "A consumer with auto.offset.reset=latest, the default, skips the records that arrive before it is assigned"
+    private static String skipRisk(GroupType type, List<TopicPartition> withoutCommit) {
+        return "With " + Remedies.autoOffsetReset(type)
+                + "=latest, the default, a consumer skips the records that arrive before it is assigned"
                 + " a partition without a committed offset. If it has skipped records that you need, and can safely"
                 + " process the later ones again, "
-                + Remedies.resetToEarliest(withoutCommit);
+                + Remedies.resetToEarliest(type, withoutCommit);
     }
 
     private static long unassignedSinceMs(ObservedConsumer consumer) {

@@ -27,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,11 @@ final class OffsetResets {
     private static final String REMEDY =
             "If nobody has reset the offsets on purpose, check whether the application calls seek() or has restored a"
                     + " checkpoint, and look in its log for an automatic reset (auto.offset.reset).";
+
+    /** A share consumer cannot seek, because the brokers keep the group's position. */
+    private static final String SHARE_GROUP_REMEDY =
+            "If nobody has reset the offsets on purpose, find out whether they were deleted, after which the group starts"
+                    + " according to share.auto.offset.reset.";
 
     private OffsetResets() {}
 
@@ -242,6 +248,7 @@ final class OffsetResets {
     private static void report(Symptoms symptoms, List<Jump> jumps, String direction) {
         if (!jumps.isEmpty()) {
             Jump first = jumps.get(0);
+            GroupType type = symptoms.consumer().groupType();
             Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
                     .event(jumps.stream().mapToLong(Jump::timeMs).max().orElseThrow())
                     .at(first.partition().id(), first.to())
@@ -255,18 +262,21 @@ final class OffsetResets {
                                             .mapToDouble(Jump::size)
                                             .sum()),
                                     "record")))
-                    .remedy(REMEDY + " " + describeReturn(jumps));
+                    .remedy((type == GroupType.SHARE ? SHARE_GROUP_REMEDY : REMEDY) + " "
+                            + describeReturn(type, jumps));
         }
     }
 
     /** Offers no command that skips records, because a commit does not prove that they were processed. */
-    private static String describeReturn(List<Jump> jumps) {
+    private static String describeReturn(GroupType type, List<Jump> jumps) {
         Jump jump = jumps.get(0);
         return jump.size() > 0
                 ? "If the group should continue from its old offsets, "
-                        + Remedies.resetTo(jumps.stream()
-                                .collect(Collectors.toMap(
-                                        each -> each.partition().id(), each -> (long) each.from(), Math::min)))
+                        + Remedies.resetTo(
+                                type,
+                                jumps.stream()
+                                        .collect(Collectors.toMap(
+                                                each -> each.partition().id(), each -> (long) each.from(), Math::min)))
                 : "Do not move " + jump.partition().id() + " forward to its old offset " + (long) jump.from()
                         + " unless you know that the records before it were processed. A consumer that retries a"
                         + " record can commit past it without having processed it.";
@@ -274,6 +284,7 @@ final class OffsetResets {
 
     private static void reportBeyondEnd(Symptoms symptoms, List<ConsumedPartition> partitions) {
         ConsumedPartition partition = partitions.get(0);
+        GroupType type = symptoms.consumer().groupType();
         List<TopicPartition> ids =
                 partitions.stream().map(ConsumedPartition::id).toList();
         Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
@@ -286,10 +297,10 @@ final class OffsetResets {
                                 ? ""
                                 : "The offset is also beyond the end in " + HumanFormat.list(ids.subList(1, ids.size()))
                                         + ".")
-                .consequence("The group will either skip the records up to that offset, or restart according to"
-                        + " auto.offset.reset.")
+                .consequence("The group will either skip the records up to that offset, or restart according to "
+                        + Remedies.autoOffsetReset(type) + ".")
                 .remedy("The topic was probably recreated or truncated. If the group should consume all"
                         + " records that are there now, "
-                        + Remedies.resetToEarliest(ids));
+                        + Remedies.resetToEarliest(type, ids));
     }
 }

@@ -26,6 +26,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -217,6 +218,7 @@ public final class SkippedRecords {
     private static void report(Symptoms symptoms, Growth growth, double records) {
         TopicPartition first = growth.added.keySet().iterator().next();
         boolean single = growth.added.size() == 1;
+        GroupType type = symptoms.consumer().groupType();
         List<String> ranges = new ArrayList<>();
         growth.added.forEach((partition, each) -> ranges.add((long) each.start() + " to "
                 + ((long) (single ? each.start() + records : each.end()) - 1) + " of " + partition));
@@ -231,7 +233,7 @@ public final class SkippedRecords {
                 .consequence("These records have never been consumed, although the group has no lag.")
                 .remedy("If you need these records, and the application can safely process the later records of "
                         + (single ? "that partition" : "those partitions") + " again, "
-                        + Remedies.resetToEarliest(growth.added.keySet())
-                        + " To prevent such a loss, set auto.offset.reset=earliest.");
+                        + Remedies.resetToEarliest(type, growth.added.keySet())
+                        + " To prevent such a loss, set " + Remedies.autoOffsetReset(type) + "=earliest.");
     }
 }

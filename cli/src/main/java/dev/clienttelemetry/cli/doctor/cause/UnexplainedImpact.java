@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
@@ -142,19 +143,21 @@ final class UnexplainedImpact {
                     "A member is joining the group, but has no partitions yet.",
                     "If no commit follows, look for an exception in the application's log.");
         }
+        String tool = Remedies.tool(consumer.groupType());
         if (consumer.hasMembers()) {
             return advice(
                     Rule.GROUP_EMPTY,
                     "The group has offsets in " + partition.id().topic() + ", but its members consume only other"
                             + " topics.",
                     "Start the consumer of this topic, or correct the subscription. If the group no longer needs the topic, remove"
-                            + " its offsets with 'kafka-consumer-groups.sh --delete-offsets', or silence it in the rules file.");
+                            + " its offsets with '" + tool + " --delete-offsets', or silence it in the rules file.");
         }
         if (partition.isHandedOver() && !symptoms.is(Impact.STALLED)) {
             return advice(
                     Rule.GROUP_EMPTY,
                     "The group has no members. It stopped consuming this topic in a deployment.",
-                    "If you will not roll back to this group, delete it with 'kafka-consumer-groups.sh --delete', or silence it in the rules file.");
+                    "If you will not roll back to this group, delete it with '" + tool
+                            + " --delete', or silence it in the rules file.");
         }
         return advice(
                 Rule.GROUP_EMPTY,
@@ -163,8 +166,8 @@ final class UnexplainedImpact {
                                 ? ""
                                 : " It has not been seen running on a schedule, or for "
                                         + HumanFormat.duration(Limits.STEADY_MS) + " without a break."),
-                start
-                        + "If the group is retired, delete it with 'kafka-consumer-groups.sh --delete', or silence it in the rules file.");
+                start + "If the group is retired, delete it with '" + tool
+                        + " --delete', or silence it in the rules file.");
     }
 
     private static Explanation recovering() {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -28,32 +29,47 @@ public final class Remedies {
 
     private Remedies() {}
 
+    /** Returns the name of Kafka's tool that resets and deletes groups of a type. */
+    public static String tool(GroupType type) {
+        return type == GroupType.SHARE ? "kafka-share-groups.sh" : "kafka-consumer-groups.sh";
+    }
+
+    /** Returns the name of the setting that decides where a group starts if it has no valid offset. */
+    public static String autoOffsetReset(GroupType type) {
+        return type == GroupType.SHARE ? "share.auto.offset.reset" : "auto.offset.reset";
+    }
+
     /** Returns how to reset partitions to their first record. */
-    public static String resetToEarliest(Collection<TopicPartition> partitions) {
+    public static String resetToEarliest(GroupType type, Collection<TopicPartition> partitions) {
         Map<String, StringJoiner> byTopic = new TreeMap<>();
         partitions.stream().sorted(ORDER).forEach(id -> byTopic.computeIfAbsent(
                         id.topic(), topic -> new StringJoiner(",", "--topic " + topic + ":", ""))
                 .add(Integer.toString(id.partition())));
-        return reset(byTopic.values().stream().map(StringJoiner::toString).collect(Collectors.joining(" "))
-                + " --to-earliest");
+        return reset(
+                type,
+                byTopic.values().stream().map(StringJoiner::toString).collect(Collectors.joining(" "))
+                        + " --to-earliest");
     }
 
     /** Returns how to reset each partition to its own offset. The text can end with a long list, so nothing should follow it. */
-    public static String resetTo(Map<TopicPartition, Long> offsets) {
+    public static String resetTo(GroupType type, Map<TopicPartition, Long> offsets) {
         List<TopicPartition> partitions =
                 offsets.keySet().stream().sorted(ORDER).toList();
+        String version = type == GroupType.SHARE ? " This command needs the tool of Kafka 4.4 or later." : "";
         if (partitions.size() == 1) {
             TopicPartition id = partitions.get(0);
-            return reset("--topic " + id.topic() + ":" + id.partition() + " --to-offset " + offsets.get(id));
+            return reset(type, "--topic " + id.topic() + ":" + id.partition() + " --to-offset " + offsets.get(id))
+                    + version;
         }
-        return reset("--from-file offsets.csv") + " The file offsets.csv needs one line for each of these entries: "
+        return reset(type, "--from-file offsets.csv") + version
+                + " The file offsets.csv needs one line for each of these entries: "
                 + partitions.stream()
                         .map(id -> id.topic() + "," + id.partition() + "," + offsets.get(id))
                         .collect(Collectors.joining(" "));
     }
 
-    private static String reset(String options) {
-        return "stop the group's consumers and run 'kafka-consumer-groups.sh --reset-offsets " + options
+    private static String reset(GroupType type, String options) {
+        return "stop the group's consumers and run '" + tool(type) + " --reset-offsets " + options
                 + " --dry-run' for the group. If it prints the right offsets, replace --dry-run with --execute.";
     }
 }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -46,6 +47,11 @@ public record ObservedConsumer(
     /** Returns the scope in which thresholds and silences are looked up for this consumer. */
     public Scope scope() {
         return new Scope(application.name(), group.map(Group::id).orElse(null), null, subject);
+    }
+
+    /** Returns the type of the group, which is {@code UNKNOWN} for standalone consumers. */
+    public GroupType groupType() {
+        return group.map(Group::type).orElse(GroupType.UNKNOWN);
     }
 
     /** Returns the members of the group, or an empty list for standalone consumers. */

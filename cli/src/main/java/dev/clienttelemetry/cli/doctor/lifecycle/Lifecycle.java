@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.doctor.lifecycle;
 
-import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.state.SavedFinding;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -22,8 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,13 +102,13 @@ public final class Lifecycle {
      * @param reports the reports, which must have distinct ids
      * @param nowMs the time of the snapshot, in milliseconds since the epoch
      * @param visibility tells whether a missing or less severe report means that the subject has recovered
-     * @param lastOffsets returns the offsets that a group has lost, by its id
+     * @param lostOffsetsRemedy returns the remedy for a group that has lost its offsets, by its id
      */
     public List<Change> update(
             List<Report> reports,
             long nowMs,
             Function<Finding, Visibility> visibility,
-            Function<String, Map<TopicPartition, Long>> lastOffsets) {
+            UnaryOperator<String> lostOffsetsRemedy) {
         Map<String, Report> alerts = new LinkedHashMap<>();
         reports.stream()
                 .filter(each -> each.finding().severity() != Severity.ADVICE)
@@ -136,7 +135,7 @@ public final class Lifecycle {
                 after = null;
             }
             if (after == null) {
-                changes.add(resolve(before, offsetsLost, lastOffsets, nowMs));
+                changes.add(resolve(before, offsetsLost, lostOffsetsRemedy, nowMs));
             } else {
                 change(finding, after).ifPresent(changes::add);
             }
@@ -216,8 +215,7 @@ public final class Lifecycle {
                 : new Open(before.finding(), before.worst(), false, before.reportedMs(), observedMs);
     }
 
-    private Change resolve(
-            Open before, boolean offsetsLost, Function<String, Map<TopicPartition, Long>> lastOffsets, long nowMs) {
+    private Change resolve(Open before, boolean offsetsLost, UnaryOperator<String> lostOffsetsRemedy, long nowMs) {
         Finding worst = before.worst();
         Finding ended = worst.with(
                 worst.severity(),
@@ -226,15 +224,10 @@ public final class Lifecycle {
                 worst.criticalSince(),
                 Instant.ofEpochSecond(nowMs / Limits.SECOND_MS));
         if (offsetsLost) {
-            Map<TopicPartition, Long> offsets = lastOffsets.apply(Objects.requireNonNull(worst.groupId()));
             ended = ended.describedAs(
                     OFFSETS_LOST + " The earlier evidence was: " + worst.evidence(),
                     worst.consequences(),
-                    "Without offsets, the group starts according to auto.offset.reset."
-                            + (offsets.isEmpty()
-                                    ? ""
-                                    : " If the group should continue from its last committed offsets, "
-                                            + Remedies.resetTo(offsets)));
+                    lostOffsetsRemedy.apply(Objects.requireNonNull(worst.groupId())));
         }
         open.remove(ended.id());
         resolved.addFirst(ended);

@@ -15,7 +15,6 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ class LifecycleTest {
                         Stream.of(reports).map(FindingBuilder::build).toList(),
                         1000 * second,
                         finding -> visibility,
-                        group -> Map.of())
+                        group -> "")
                 .stream()
                 .map(change -> change.kind() + " " + change.finding().severity() + " "
                         + change.finding().rule())
@@ -207,11 +206,11 @@ class LifecycleTest {
         List<Report> reports =
                 List.of(stuck().evidence("It rests.").remedy("Restart it.").build());
         String firing = lifecycle
-                .update(reports, 10_000, finding -> visibility, group -> Map.of())
+                .update(reports, 10_000, finding -> visibility, group -> "")
                 .get(0)
                 .text();
         String resolved = lifecycle
-                .update(List.of(), 20_000, finding -> Visibility.GONE, group -> Map.of())
+                .update(List.of(), 20_000, finding -> Visibility.GONE, group -> "")
                 .get(0)
                 .text();
 
