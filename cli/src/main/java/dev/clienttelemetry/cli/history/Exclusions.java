@@ -66,14 +66,7 @@ final class Exclusions {
         Predicate<TopicPartition> isSelected = partition -> selection.topics().selects(partition.topic());
         Map<TopicPartition, Long> committed = new HashMap<>(group.committed());
         committed.keySet().removeIf(isSelected.negate());
-        List<MemberSample> members = group.members().stream()
-                .map(each -> new MemberSample(
-                        each.id(),
-                        each.groupInstanceId(),
-                        each.clientId(),
-                        each.host(),
-                        each.assignment().stream().filter(isSelected).toList()))
-                .toList();
+        List<MemberSample> members = group.withAssignments(isSelected).members();
         return new GroupSample(group.id(), group.type(), group.state(), members, committed, group.shareLags());
     }
 

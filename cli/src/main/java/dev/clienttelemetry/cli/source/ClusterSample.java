@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
@@ -136,6 +137,19 @@ public record ClusterSample(
                 List<MemberSample> members,
                 Map<TopicPartition, Long> committed) {
             this(id, type, state, members, committed, Map.of());
+        }
+
+        /** Returns a copy whose members are assigned only the partitions that meet a condition. */
+        public GroupSample withAssignments(Predicate<TopicPartition> kept) {
+            List<MemberSample> filtered = members.stream()
+                    .map(each -> new MemberSample(
+                            each.id(),
+                            each.groupInstanceId(),
+                            each.clientId(),
+                            each.host(),
+                            each.assignment().stream().filter(kept).toList()))
+                    .toList();
+            return new GroupSample(id, type, state, filtered, committed, shareLags);
         }
     }
 

@@ -48,6 +48,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -93,6 +94,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands against real clients, as principals with all, some or none of the documented ACLs. */
 class LiveIT {
@@ -364,6 +366,65 @@ class LiveIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "streams"})
+    @Tag("extended")
+    void aStreamsApplicationThatMergesTopicsOfDifferentSizesHasATotalLag(String protocol) throws Exception {
+        String id = "merge-" + protocol;
+        List<NewTopic> topics =
+                List.of(new NewTopic(id + "-large", 6, (short) 1), new NewTopic(id + "-small", 2, (short) 1));
+        StreamsBuilder topology = new StreamsBuilder();
+        Consumed<String, String> strings = Consumed.with(Serdes.String(), Serdes.String());
+        topology.stream(id + "-large", strings)
+                .merge(topology.stream(id + "-small", strings))
+                .foreach((key, value) -> {});
+        StreamsConfig config = new StreamsConfig(Map.of(
+                "bootstrap.servers",
+                broker.cluster().bootstrapServers(),
+                "application.id",
+                id,
+                "group.protocol",
+                protocol,
+                "enable.metrics.push",
+                false,
+                "state.dir",
+                dir.resolve("state").toString()));
+        try (Admin admin = broker.admin();
+                FleetReader reader = reader("operator")) {
+            admin.createTopics(topics).all().get();
+            Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+            topics.forEach(topic -> IntStream.range(0, topic.numPartitions())
+                    .forEach(i -> offsets.put(new TopicPartition(topic.name(), i), new OffsetAndMetadata(0))));
+            write(offsets.keySet(), 3);
+            admin.alterConsumerGroupOffsets(id, offsets).all().get();
+            try (KafkaStreams streams = new KafkaStreams(topology.build(), config)) {
+                streams.pause();
+                streams.start();
+                await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> streams.state() == KafkaStreams.State.RUNNING);
+
+                await().pollInSameThread().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
+                    Group group = reader.nextSample().groups().get(id);
+                    assertThat(group).isNotNull();
+                    assertThat(group.members().stream().flatMap(member -> member.assignment().stream()))
+                            .containsExactlyInAnyOrderElementsOf(offsets.keySet());
+                    assertThat(group.lag()).isEqualTo(24);
+                });
+            } finally {
+                admin.deleteTopics(topics.stream().map(NewTopic::name).toList())
+                        .all()
+                        .get();
+            }
+        }
+    }
+
+    private static void write(Collection<TopicPartition> partitions, int recordsEach) {
+        try (KafkaProducer<String, String> producer = broker.producer(
+                "writer", Map.of("enable.metrics.push", "false", "max.in.flight.requests.per.connection", "1"))) {
+            partitions.forEach(id -> IntStream.range(0, recordsEach)
+                    .forEach(i -> producer.send(new ProducerRecord<>(id.topic(), id.partition(), "", ""))));
+        }
+    }
+
     @Test
     void forgetsADeletedGroup() throws Exception {
         try (Admin admin = broker.admin();
@@ -399,10 +460,7 @@ class LiveIT {
             admin.createTopics(List.of(new NewTopic("refunds", 3, (short) 1)))
                     .all()
                     .get();
-            try (KafkaProducer<String, String> producer = broker.producer(
-                    "refunds", Map.of("enable.metrics.push", "false", "max.in.flight.requests.per.connection", "1"))) {
-                IntStream.range(0, 60).forEach(i -> producer.send(new ProducerRecord<>("refunds", i % 3, "", "")));
-            }
+            write(partitions, 20);
             admin.alterConsumerGroupOffsets("lost", old).all().get();
             examineUntil(reader, doctor, group -> group != null && group.lag() == 27);
             admin.deleteConsumerGroups(List.of("lost")).all().get();
@@ -421,18 +479,53 @@ class LiveIT {
                     List.of(remedy.substring(remedy.lastIndexOf(": ") + 2).split(" ")));
             String options = remedy.replaceAll(".*'kafka-consumer-groups.sh (.*?)'.*", "$1")
                     .replace("offsets.csv", file.toString());
-            assertThat(runGroupsTool(options)).containsPattern("refunds +2 +12");
+            assertThat(runTool("ConsumerGroupCommand", "lost", options)).containsPattern("refunds +2 +12");
             assertThat(admin.listConsumerGroupOffsets("lost")
                             .partitionsToOffsetAndMetadata()
                             .get())
                     .isEqualTo(offsets.apply(id -> 20));
-            runGroupsTool(options.replace("--dry-run", "--execute"));
+            runTool("ConsumerGroupCommand", "lost", options.replace("--dry-run", "--execute"));
 
             assertThat(admin.listConsumerGroupOffsets("lost")
                             .partitionsToOffsetAndMetadata()
                             .get())
                     .isEqualTo(old);
             admin.deleteConsumerGroups(List.of("lost")).all().get();
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void theRemedyForAShareGroupBeyondTheEndResetsIt() throws Exception {
+        List<TopicPartition> partitions = List.of(new TopicPartition("jobs", 0), new TopicPartition("jobs", 1));
+        try (Admin admin = broker.admin();
+                FleetReader reader = reader("operator")) {
+            ExaminationLoop doctor = new ExaminationLoop(new Doctor(RuleSettings.defaults())).follow(reader.history());
+            admin.createTopics(List.of(new NewTopic("jobs", 2, (short) 1)))
+                    .all()
+                    .get();
+            write(partitions, 20);
+            reader.nextSample();
+            admin.alterShareGroupOffsets("queue", Map.of(partitions.get(0), 50L, partitions.get(1), 60L))
+                    .all()
+                    .get();
+            String remedy = await().pollInSameThread()
+                    .atMost(BrokerWithPlugin.ARRIVAL)
+                    .until(
+                            () -> doctor.examine(reader.nextSample()).findings().stream()
+                                    .filter(finding -> finding.id().equals("offsets-reset group queue"))
+                                    .map(Finding::remedy)
+                                    .collect(Collectors.joining()),
+                            text -> text.contains("jobs:0,1"));
+
+            String options = remedy.replaceAll(".*'kafka-share-groups.sh (.*?)'.*", "$1");
+            runTool("ShareGroupCommand", "queue", options.replace("--dry-run", "--execute"));
+
+            await().pollInSameThread().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(
+                            reader.nextSample().groups().get("queue").partitions())
+                    .extracting(each -> each.committed().latest())
+                    .containsExactly(0.0, 0.0));
+            admin.deleteShareGroups(List.of("queue")).all().get();
         }
     }
 
@@ -452,11 +545,11 @@ class LiveIT {
                 .orElseThrow();
     }
 
-    private static String runGroupsTool(String options) throws IOException {
-        String all = options + " --group lost --timeout 60000 --bootstrap-server "
+    private static String runTool(String name, String group, String options) throws IOException {
+        String all = options + " --group " + group + " --timeout 60000 --bootstrap-server "
                 + broker.cluster().bootstrapServers();
         KafkaDistribution.ToolRun run = KafkaDistribution.ofDefaultVersion()
-                .run("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand", all.split(" "));
+                .run("org.apache.kafka.tools.consumer.group." + name, all.split(" "));
         assertThat(run.exitCode()).as(run.output()).isZero();
         return run.output();
     }

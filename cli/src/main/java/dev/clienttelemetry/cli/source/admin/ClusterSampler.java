@@ -299,7 +299,7 @@ public final class ClusterSampler implements AutoCloseable {
         return new ClusterSample(
                 timeMs,
                 Set.copyOf(knownGroups.keySet()),
-                groups,
+                GroupSampler.withExistingPartitions(groups, topics),
                 topicNames,
                 topics,
                 transactions,

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.source.admin;
 
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
+import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.core.message.ExceptionText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -232,6 +234,19 @@ final class GroupSampler {
                     each.memberId(), each.instanceId().orElse(""), each.clientId(), each.clientHost(), assignment));
         }
         return members;
+    }
+
+    /**
+     * Removes the partitions that do not exist from the assignments of streams groups. Kafka assigns tasks, and a task
+     * that merges topics of different sizes has no partition in the smaller ones.
+     */
+    static List<GroupSample> withExistingPartitions(List<GroupSample> groups, List<TopicSample> topics) {
+        Map<String, Integer> sizes = new HashMap<>();
+        topics.forEach(topic -> sizes.put(topic.name(), topic.partitions().size()));
+        Predicate<TopicPartition> mayExist = id -> id.partition() < sizes.getOrDefault(id.topic(), Integer.MAX_VALUE);
+        return groups.stream()
+                .map(group -> group.type() == GroupType.STREAMS ? group.withAssignments(mayExist) : group)
+                .toList();
     }
 
     private static MemberSample member(
