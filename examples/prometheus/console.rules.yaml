@@ -3,11 +3,12 @@ groups:
   - name: client-metrics-console
     rules:
       # The rule and the application change with the cause. They are not labels, so that a new cause does not page again.
+      # After Prometheus restarts, a console's old series remain for five minutes. Duplicates would fail the join, so topk takes the newest.
       - alert: KafkaClientCriticalFinding
         expr: |
           group by (job, url, severity, subject) (
             client_metrics_findings{severity="critical"}
-            * on (job, instance) group_left (url) client_metrics_console_ready
+            * on (job, instance) group_left (url) topk by (job, instance) (1, timestamp(client_metrics_console_ready))
           )
         # Keeps the alert firing across a failed scrape or a restart of the console.
         keep_firing_for: 3m

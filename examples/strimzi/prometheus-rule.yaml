@@ -235,7 +235,7 @@ spec:
           expr: |
             group by (job, url, severity, subject) (
               client_metrics_findings{severity="critical"}
-              * on (job, instance) group_left (url) client_metrics_console_ready
+              * on (job, instance) group_left (url) topk by (job, instance) (1, timestamp(client_metrics_console_ready))
             )
           keep_firing_for: 3m
           annotations:
