@@ -57,14 +57,14 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
         this.included = included;
         this.scheduler = scheduler;
         this.path = settings.path();
-        this.source = new SubscriptionSource(
+        this.source = SubscriptionSource.of(
                 NamedConfigProvider.ofClass("subscriptions.provider", settings.provider(), settings.parameters()),
                 settings.path(),
                 settings.refreshMs());
     }
 
     /**
-     * Reads the subscriptions and watches their source.
+     * Reads the subscriptions and polls their source.
      *
      * @param included the metrics that the gateway exports, against which the subscriptions are reviewed
      * @param scheduler a single-threaded scheduler that rereads them

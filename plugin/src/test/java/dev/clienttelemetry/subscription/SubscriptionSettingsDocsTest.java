@@ -33,7 +33,7 @@ class SubscriptionSettingsDocsTest {
         Path properties = dir.resolve("client-metrics.properties");
         FileConfigProvider kafkas = new FileConfigProvider();
         kafkas.configure(Map.of());
-        try (SubscriptionSource source = new SubscriptionSource(kafkas, properties.toString(), 30_000)) {
+        try (SubscriptionSource source = SubscriptionSource.of(kafkas, properties.toString(), 30_000)) {
             assertThat(source.read())
                     .contains(SubscriptionFiles.read(dir.resolve("client-metrics.yaml"), unterminated -> {}));
         }

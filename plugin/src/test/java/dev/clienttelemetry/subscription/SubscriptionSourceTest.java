@@ -60,7 +60,7 @@ class SubscriptionSourceTest {
 
     @Test
     void aProviderThatThrowsIsAnInvalidSource() {
-        try (SubscriptionSource source = new SubscriptionSource(new Failing(), "p", 1000)) {
+        try (SubscriptionSource source = SubscriptionSource.of(new Failing(), "p", 1000)) {
             assertThatThrownBy(source::read)
                     .isInstanceOf(InvalidSourceException.class)
                     .hasMessageContaining("no connection");
@@ -88,7 +88,7 @@ class SubscriptionSourceTest {
             }
         };
         try (CapturedLog log = new CapturedLog()) {
-            try (SubscriptionSource source = new SubscriptionSource(provider, "p", 1000)) {
+            try (SubscriptionSource source = SubscriptionSource.of(provider, "p", 1000)) {
                 assertThatThrownBy(source::read)
                         .hasMessageEndingWith("denied for password=(hidden)")
                         .hasNoCause();
@@ -278,7 +278,7 @@ class SubscriptionSourceTest {
                 return new ConfigData(Map.of("names", ""), 2500L);
             }
         };
-        try (SubscriptionSource source = new SubscriptionSource(provider, "p", 30_000)) {
+        try (SubscriptionSource source = SubscriptionSource.of(provider, "p", 30_000)) {
             source.read();
             assertThat(source.nextReadMs()).isEqualTo(2500);
         }
@@ -381,7 +381,7 @@ class SubscriptionSourceTest {
     }
 
     private static SubscriptionSource source(Map<String, Object> configs, Path path) {
-        return new SubscriptionSource(NamedConfigProvider.create("key", "telemetry", configs), path.toString(), 30_000);
+        return SubscriptionSource.of(NamedConfigProvider.create("key", "telemetry", configs), path.toString(), 30_000);
     }
 
     private static Map<String, Object> configs(Class<?> provider) {
