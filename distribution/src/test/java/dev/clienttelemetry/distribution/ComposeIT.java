@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ComposeIT {
     private static final Path PAGES = Path.of("../src/site/markdown");
     private static final String APPLICATIONS = "Applications, worst first";
+    private static final String CONFIG_MOUNT = "/etc/client-telemetry";
     private static final String ENDPOINT = "KAFKA_OTEL_EXPORTER_OTLP_METRICS_ENDPOINT";
 
     private final List<JavaProcess> processes = new ArrayList<>();
@@ -55,12 +56,20 @@ class ComposeIT {
     @Test
     void theInstallationDocsHaveTheReadmesSettingsAsVariables() throws IOException {
         String variables = recipe(PAGES.resolve("installation.md"), "compose");
+        String settings = recipe(README, "broker-settings").replace(Operator.KAFKA + "/config", CONFIG_MOUNT);
 
-        assertThat(recipe(README, "broker-settings").strip().lines()).allSatisfy(line -> {
+        assertThat(settings.strip().lines()).allSatisfy(line -> {
             String[] setting = line.strip().split("=", 2);
             String name = "KAFKA_" + setting[0].toUpperCase(Locale.ROOT).replace('.', '_');
             assertThat(variables).contains(name + ": " + setting[1] + "\n");
         });
+    }
+
+    /** If a file is mounted alone, the container keeps the old file after an editor has replaced it. */
+    @Test
+    void theInstallationDocsMountTheDirectoryOfTheSubscriptions() throws IOException {
+        assertThat(recipe(PAGES.resolve("installation.md"), "compose"))
+                .contains("- ./kafka-client-telemetry-" + Operator.VERSION + "/config:" + CONFIG_MOUNT + ":ro\n");
     }
 
     /** No test can send OTLP to Prometheus, so the stack must at least not differ from the documented recipe. */
