@@ -30,7 +30,7 @@ jobs:
       - name: Build the console's image
         run: |
           version=${GITHUB_REF_NAME#v}
-          tar -xzf "target/release/client-metrics-$version.tar.gz" -C target
+          tar -xpzf "target/release/client-metrics-$version.tar.gz" -C target
           docker build -f examples/kubernetes/Dockerfile -t "ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/client-metrics:$version" \
             "target/client-metrics-$version"
       - name: Push both images

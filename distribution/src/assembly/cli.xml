@@ -8,19 +8,23 @@
     </formats>
     <baseDirectory>${archive.cli}</baseDirectory>
     <componentDescriptors>
+        <componentDescriptor>src/assembly/directories.xml</componentDescriptor>
         <componentDescriptor>src/assembly/documentation.xml</componentDescriptor>
     </componentDescriptors>
     <files>
         <file>
             <source>src/readme/cli.md</source>
             <destName>README.md</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../cli/target/client-metrics.jar</source>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../examples/client-metrics.yaml</source>
             <outputDirectory>config</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
     </files>
     <fileSets>
@@ -30,15 +34,20 @@
             <includes>
                 <include>${archive.cli}-bom.json</include>
             </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
             <directory>../cli/src/main/dist/bin</directory>
             <outputDirectory>bin</outputDirectory>
             <fileMode>0755</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
             <directory>../cli/target/libs</directory>
             <outputDirectory>libs</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
     </fileSets>
 </assembly>

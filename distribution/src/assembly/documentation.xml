@@ -7,6 +7,11 @@
             <directory>..</directory>
             <outputDirectory>/</outputDirectory>
             <includes>
+                <!-- The first four add only the directories' own entries: see directories.xml. -->
+                <include>examples</include>
+                <include>examples/gateway</include>
+                <include>licenses</include>
+                <include>src</include>
                 <include>CHANGELOG.md</include>
                 <include>SECURITY.md</include>
                 <include>LICENSE</include>
@@ -26,6 +31,8 @@
                 <!-- The scripts need a checkout. -->
                 <exclude>**/*.sh</exclude>
             </excludes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
     </fileSets>
 </component>

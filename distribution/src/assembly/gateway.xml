@@ -8,20 +8,24 @@
     </formats>
     <baseDirectory>${archive.gateway}</baseDirectory>
     <componentDescriptors>
+        <componentDescriptor>src/assembly/directories.xml</componentDescriptor>
         <componentDescriptor>src/assembly/documentation.xml</componentDescriptor>
     </componentDescriptors>
     <files>
         <file>
             <source>src/readme/gateway.md</source>
             <destName>README.md</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../gateway/target/kafka-client-telemetry-gateway-${project.version}.jar</source>
             <outputDirectory>libs</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../examples/client-metrics.yaml</source>
             <outputDirectory>config</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
     </files>
     <fileSets>
@@ -31,6 +35,8 @@
             <includes>
                 <include>${archive.gateway}-bom.json</include>
             </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
             <directory>../examples/gateway</directory>
@@ -38,6 +44,8 @@
             <includes>
                 <include>*.yaml</include>
             </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
     </fileSets>
 </assembly>

@@ -8,20 +8,24 @@
     </formats>
     <baseDirectory>${archive.plugin}</baseDirectory>
     <componentDescriptors>
+        <componentDescriptor>src/assembly/directories.xml</componentDescriptor>
         <componentDescriptor>src/assembly/documentation.xml</componentDescriptor>
     </componentDescriptors>
     <files>
         <file>
             <source>src/readme/plugin.md</source>
             <destName>README.md</destName>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../plugin/target/kafka-client-telemetry-${project.version}.jar</source>
             <outputDirectory>libs</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
         <file>
             <source>../examples/client-metrics.yaml</source>
             <outputDirectory>config</outputDirectory>
+            <fileMode>0644</fileMode>
         </file>
     </files>
     <fileSets>
@@ -31,10 +35,14 @@
             <includes>
                 <include>${archive.plugin}-bom.json</include>
             </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
         <fileSet>
             <directory>src/config</directory>
             <outputDirectory>config</outputDirectory>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
     </fileSets>
 </assembly>

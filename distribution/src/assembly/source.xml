@@ -14,7 +14,6 @@
             <!-- The default excludes would remove .gitignore. -->
             <useDefaultExcludes>false</useDefaultExcludes>
             <includes>
-                <include>.ci/**</include>
                 <include>.editorconfig</include>
                 <include>.gitattributes</include>
                 <include>.github/**</include>
@@ -37,7 +36,27 @@
             <excludes>
                 <exclude>target/**</exclude>
                 <exclude>*/target/**</exclude>
+                <!-- The next file set adds the scripts. -->
+                <exclude>cli/src/main/dist/bin/*</exclude>
+                <exclude>examples/gateway/run.sh</exclude>
+                <exclude>examples/quickstart.sh</exclude>
+                <exclude>src/build/*.sh</exclude>
             </excludes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
+            <directory>..</directory>
+            <outputDirectory>/</outputDirectory>
+            <includes>
+                <include>.ci/**</include>
+                <include>cli/src/main/dist/bin/*</include>
+                <include>examples/gateway/run.sh</include>
+                <include>examples/quickstart.sh</include>
+                <include>src/build/*.sh</include>
+            </includes>
+            <fileMode>0755</fileMode>
+            <directoryMode>0755</directoryMode>
         </fileSet>
     </fileSets>
 </assembly>
