@@ -116,7 +116,7 @@ abstract class BrokerReporter implements MetricsReporter {
             LOG.warn(
                     "Kafka's snappy-java {} allocates any size that a client declares. While a telemetry plugin is installed,"
                             + " any client that can connect can cause an OutOfMemoryError in this broker. Replace that jar in"
-                            + " libs/ with snappy-java 1.1.10.12 or later; see SECURITY.md",
+                            + " libs/ with snappy-java 1.1.10.13 or later; see SECURITY.md",
                     kafka.snappyVersion());
         }
         if (config.isJmxReporterMissing() && kafka.isAtLeast(4, 0, 0)) {

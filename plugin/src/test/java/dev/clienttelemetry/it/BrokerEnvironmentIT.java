@@ -78,7 +78,7 @@ class BrokerEnvironmentIT {
                 Files.exists(KafkaDistribution.ofDefaultVersion().libs().resolve("snappy-java-1.1.10.7.jar"));
 
         assertThat(warnings("snappy-java 1.1.10.7")).hasSize(bundled ? 1 : 0).allSatisfy(warning -> assertThat(warning)
-                .contains("1.1.10.12", "SECURITY.md"));
+                .contains("1.1.10.13", "SECURITY.md"));
     }
 
     @Test

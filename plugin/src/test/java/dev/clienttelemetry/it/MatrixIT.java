@@ -65,7 +65,7 @@ class MatrixIT {
     private static final String TABLE = "|---|---|---|---|---|---|---|---|";
     private static final String NO_LIMIT = "decompresses client telemetry without a limit";
     private static final String SNAPPY = "allocates any size that a client declares";
-    private static final String FIXED_SNAPPY = "1.1.10.12";
+    private static final String FIXED_SNAPPY = "1.1.10.13";
     private static final List<String> ROWS = new ArrayList<>();
 
     /** The results for one broker. */
