@@ -12,7 +12,7 @@ import java.io.IOException;
  */
 @FunctionalInterface
 interface MigrationCheck {
-    /** The check for a Kafka version that cannot migrate. */
+    /** The check for Kafka 4 and later, which assumes that a migration was finalized before the upgrade. */
     MigrationCheck NONE = () -> false;
 
     /**
