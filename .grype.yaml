@@ -10,3 +10,13 @@ ignore:
     package:
       name: uplot
       version: 1.6.30
+  - vulnerability: CVE-2026-129482
+    reason: The defect is in CertificatePinner, and no certificate is pinned.
+    package:
+      name: okhttp-jvm
+      version: 5.5.1
+  - vulnerability: GHSA-p22c-cv6w-qc6x
+    reason: This is GitHub's id for CVE-2026-129482.
+    package:
+      name: okhttp-jvm
+      version: 5.5.1
