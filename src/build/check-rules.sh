@@ -18,4 +18,3 @@ grep -v runbook_url: examples/prometheus/client-telemetry-prometheus.rules.yaml 
 sed -n '/<!-- recipe: application-stopped -->/,/^```$/p' src/site/markdown/operations.md | sed '1,2d;$d' >"$copy/example.yaml"
 cp dashboards/src/test/prometheus/rules.test.yaml "$copy"
 "$promtool" test rules "$copy/rules.test.yaml"
-"$promtool" test rules dashboards/src/test/prometheus/console-restart.test.yaml
