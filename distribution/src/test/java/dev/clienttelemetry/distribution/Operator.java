@@ -34,7 +34,7 @@ final class Operator {
         return Recipe.read(page, name).replace("<version>", VERSION).replace("tar -xzf ", "tar -xzf '" + TARGET + "'/");
     }
 
-    /** Follows the first two steps of the README on a broker, but with a different push interval. */
+    /** Copies the files and adds the settings as the README says, but with a different push interval. */
     static void install(KafkaNode broker, String interval) throws Exception {
         Files.createDirectories(broker.directory().resolve("config"));
         run(broker.directory(), recipe(README, "copy-files"));
