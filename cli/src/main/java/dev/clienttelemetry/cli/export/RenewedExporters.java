@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Replaces the SDK's OTLP exporters when their certificates or keys change, because an exporter reads these files only
@@ -88,7 +89,17 @@ final class RenewedExporters {
             return true;
         }
         Throwable failure = result.getFailureThrowable();
-        return failure != null && failure.getCause() != null;
+        return failure != null && failure.getCause() != null && !isDiscardedResponse(failure.getCause());
+    }
+
+    /**
+     * Returns whether a timeout came after a response. If the SDK is still waiting out a {@code Retry-After} at its timeout,
+     * OkHttp discards the response. Only the place where OkHttp throws tells that case from a silent connection.
+     */
+    private static boolean isDiscardedResponse(Throwable timeout) {
+        return Stream.ofNullable(timeout.getCause())
+                .flatMap(cause -> Stream.of(cause.getStackTrace()).limit(1))
+                .anyMatch(frame -> frame.getMethodName().startsWith("getResponseWithInterceptorChain"));
     }
 
     /** Holds the exporter that was created from the latest valid files. */

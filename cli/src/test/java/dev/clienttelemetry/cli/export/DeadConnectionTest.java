@@ -149,6 +149,19 @@ class DeadConnectionTest {
         assertThat(balancer.connections()).isOne();
     }
 
+    /** The SDK waits until its timeout, and then reports that timeout instead of the response. */
+    @Test
+    void aRetryAfterThatExceedsTheTimeoutIsAResponse() throws Exception {
+        settings.put("otel.metrics.exporter", "none");
+        rejection = 429;
+        OtlpExport export = export(Protocol.HTTP_1);
+
+        deliver(export, REJECTED);
+        deliver(export, "accepted");
+
+        assertThat(findings).containsExactly(REJECTED, "accepted");
+    }
+
     private void deliver(OtlpExport export, String id) {
         emit(export, id);
         await().atMost(RECOVERY).until(() -> findings.contains(id));
@@ -253,6 +266,7 @@ class DeadConnectionTest {
                     metricRequests.incrementAndGet();
                 } else if (!receive(ExportLogsServiceRequest.parseFrom(body))) {
                     response.setStatus(rejection);
+                    response.getHeaders().put("Retry-After", "3600");
                 }
                 callback.succeeded();
                 return true;
