@@ -185,8 +185,7 @@ final class RenewedExporters {
     private record Logs(Renewal<LogRecordExporter> renewal) implements LogRecordExporter {
         @Override
         public CompletableResultCode export(Collection<LogRecordData> records) {
-            // Records are rare, so a load balancer may have forgotten the idle connection. No later export repeats
-            // them.
+            // A load balancer may have forgotten the idle connection, and no later export repeats these records.
             CompletableResultCode first = renewal.send(exporter -> exporter.export(records));
             return isUnanswered(first) ? renewal.send(exporter -> exporter.export(records)) : first;
         }

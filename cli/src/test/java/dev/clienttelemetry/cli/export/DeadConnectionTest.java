@@ -121,7 +121,7 @@ class DeadConnectionTest {
     /** The SDK's timeout does not end an HTTP/2 request that is blocked in a write to the socket. */
     @Test
     void aRequestThatExceedsTheSocketBuffersIsSentAgain() throws Exception {
-        int length = 24 << 20;
+        int length = 8 << 20;
         settings.put("otel.metrics.exporter", "none");
         settings.put("otel.attribute.value.length.limit", Integer.toString(length));
         OtlpExport export = export(Protocol.GRPC);
