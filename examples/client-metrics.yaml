@@ -10,7 +10,10 @@ subscriptions:
   # Includes Spring, Kafka Connect, MirrorMaker 2 and Kafka Streams. Omits the many metrics of state stores and processor nodes.
   # Omits these versions, which a subscription can harm:
   # - 3.7.0, 3.7.1, 3.8.0, and Confluent's 7.7 and 7.8, whose consumers can hang in close() for 30 seconds.
-  # - 3.8.1 to 3.9.1, 4.0.0, Confluent's 7.9 and 8.0, and unknown versions, where poll() and send() fail if zstd cannot be loaded.
+  # - 3.8.1 to 3.9.1, 4.0.0, and Confluent's 7.9 and 8.0, where poll() and send() fail if zstd cannot be loaded.
+  # - "unknown", which shaded jars such as Flink's SQL connector 4.0.x report.
+  # If that connector has a kafka-clients jar beside it, it reports that jar's version, and this subscription can stop the job:
+  # see "Before you install" in installation.md.
   # Versions 7 and 8.0 are taken for Confluent's, so this selector will need a change for Apache Kafka 7.
   - name: java
     metrics:
@@ -29,8 +32,8 @@ subscriptions:
       client_software_version: (3\.[79]\.([2-9]|1\d)|4\.0\.[1-9]|[48]\.[1-9]|[569]\.|\d\d).*
 
   # The Java versions that need zstd. This is safe behind the gateway, or if each of these applications has zstd-jni on its class
-  # path and a java.io.tmpdir that is writable and not mounted with noexec. Some shaded jars report the version "unknown". Remove
-  # that word if such a jar may contain a version that hangs in close().
+  # path and a java.io.tmpdir that is writable and not mounted with noexec. It applies to every application of these versions in the
+  # cluster, so add a client_id selector for those that you have checked.
   #- name: java-with-zstd
   #  metrics:
   #    - org.apache.kafka.app.info.start.
@@ -45,7 +48,7 @@ subscriptions:
   #  interval: 60s
   #  match:
   #    client_software_name: apache-kafka-java
-  #    client_software_version: (3\.8\.[1-9]\d?|3\.9\.[01]|4\.0\.0|7\.9|8\.0|unknown)(\D.*)?
+  #    client_software_version: (3\.8\.[1-9]\d?|3\.9\.[01]|4\.0\.0|7\.9|8\.0)(\D.*)?
 
   # librdkafka 2.10.1 and later: C, C++, Rust, Go and .NET. Older versions can misread a subscription, and then abort or disconnect.
   - name: librdkafka

@@ -12,9 +12,12 @@ import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.MavenArtifacts;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.product.Recipe;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -46,6 +50,8 @@ class ClientVersionsIT {
     private static final String WITHOUT_PRODUCER = "3.8.0";
     /** The prefix of the client ids that are also subscribed to everything. */
     private static final String EVERYTHING = "everything";
+    /** The prefix of the client ids for which the recommended file's opt-in is enabled. */
+    private static final String OPTED_IN = "opted-in";
 
     @TempDir
     private static Path directory;
@@ -56,7 +62,9 @@ class ClientVersionsIT {
 
     enum Condition {
         NO_TEMPORARY_DIRECTORY,
-        NO_ZSTD_JAR
+        NO_ZSTD_JAR,
+        /** Like Flink's SQL connector 4.0, the client lacks both zstd-jni and the file with its version. */
+        SHADED
     }
 
     @BeforeAll
@@ -64,6 +72,8 @@ class ClientVersionsIT {
         Path recommended = Files.writeString(
                 directory.resolve("client-metrics.yaml"),
                 Files.readString(Path.of("../examples/client-metrics.yaml"))
+                        .replace("#  match:", "#  match:\n      client_id: " + OPTED_IN + ".*")
+                        .replaceAll("(?m)^  #(- |  )", "  $1")
                         .replace("interval: 60s", "interval: " + PlainApplication.PUSH_INTERVAL.toMillis() + "ms"));
         broker = BrokerWithPlugin.builder()
                 .interval(null)
@@ -77,14 +87,15 @@ class ClientVersionsIT {
                             List.of("client_id=" + EVERYTHING + ".*"))
                     .apply(admin);
         }
-        awaitRequested("probe", "org.apache.kafka.consumer.");
-        awaitRequested(EVERYTHING, "*");
+        awaitRequested(OPTED_IN, "3.9.1", "org.apache.kafka.consumer.");
+        awaitRequested("probe", "4.4.0", "org.apache.kafka.consumer.");
+        awaitRequested(EVERYTHING, "4.4.0", "*");
     }
 
-    private static void awaitRequested(String clientId, String prefix) {
+    private static void awaitRequested(String clientId, String version, String prefix) {
         await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> {
             try (RawClient client =
-                    new RawClient(broker.cluster().bootstrapServers(), clientId, "apache-kafka-java", "4.4.0")) {
+                    new RawClient(broker.cluster().bootstrapServers(), clientId, "apache-kafka-java", version)) {
                 return client.subscribe().requestedMetrics().contains(prefix);
             }
         });
@@ -104,7 +115,8 @@ class ClientVersionsIT {
 
     static Stream<Arguments> clients() {
         return Stream.of(System.getProperty("matrix.clients").split(","))
-                .flatMap(version -> Stream.of(Condition.values()).map(condition -> Arguments.of(version, condition)));
+                .flatMap(version -> Stream.of(Condition.NO_TEMPORARY_DIRECTORY, Condition.NO_ZSTD_JAR)
+                        .map(condition -> Arguments.of(version, condition)));
     }
 
     @ParameterizedTest
@@ -144,6 +156,15 @@ class ClientVersionsIT {
         }
     }
 
+    @Test
+    void theOptInSparesAShadedClientThatASubscriptionWouldBreak() throws Exception {
+        JavaProcess subscribed = run(EVERYTHING + "-shaded", "3.9.1", Condition.SHADED, true);
+        JavaProcess spared = run(OPTED_IN + "-shaded", "3.9.1", Condition.SHADED, true);
+
+        assertThat(subscribed.err()).contains(Recipe.read("troubleshooting.md", "missing-zstd"));
+        assertThat(spared.out()).as(spared.err()).contains(PlainApplication.HEALTHY);
+    }
+
     /** Starts an application, and returns when it is healthy or has ended. */
     private JavaProcess run(String name, String version, Condition condition, boolean produces) throws Exception {
         try (Admin admin = broker.admin()) {
@@ -152,9 +173,14 @@ class ClientVersionsIT {
         List<String> classPath = new ArrayList<>();
         classPath.add(Path.of("target/test-classes").toAbsolutePath().toString());
         try (Stream<Path> jars = Files.list(libraries(version))) {
-            jars.filter(jar -> condition != Condition.NO_ZSTD_JAR
-                            || !jar.getFileName().toString().startsWith("zstd-jni"))
-                    .forEach(jar -> classPath.add(jar.toString()));
+            for (Path jar : jars.toList()) {
+                String file = jar.getFileName().toString();
+                if (condition == Condition.SHADED && file.startsWith("kafka-clients")) {
+                    classPath.add(copyWithoutVersion(jar, name).toString());
+                } else if (condition == Condition.NO_TEMPORARY_DIRECTORY || !file.startsWith("zstd-jni")) {
+                    classPath.add(jar.toString());
+                }
+            }
         }
         JavaProcess application = JavaProcess.start(
                 directory,
@@ -175,6 +201,14 @@ class ClientVersionsIT {
         applications.add(application);
         application.awaitOutput(PlainApplication.HEALTHY, BrokerWithPlugin.ARRIVAL);
         return application;
+    }
+
+    private static Path copyWithoutVersion(Path jar, String name) throws IOException {
+        Path copy = Files.copy(jar, directory.resolve(name + ".jar"));
+        try (FileSystem entries = FileSystems.newFileSystem(copy)) {
+            Files.delete(entries.getPath("kafka/kafka-version.properties"));
+        }
+        return copy;
     }
 
     /** Returns the directory with a released kafka-clients and its dependencies. */

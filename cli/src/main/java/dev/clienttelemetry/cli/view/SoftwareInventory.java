@@ -38,6 +38,8 @@ final class SoftwareInventory {
     private static final String NO_SUBSCRIPTION =
             "no subscription matches, the clients have not picked it up yet (which can take five minutes)";
 
+    private static final String OMITTED = "the recommended subscriptions omit this version, because it ";
+
     private SoftwareInventory() {}
 
     static List<SoftwareRow> of(Snapshot snapshot) {
@@ -111,13 +113,16 @@ final class SoftwareInventory {
         Software library = software.library();
         String omitted = omission(Trigger.SUBSCRIPTION, software);
         if (library.name().equals(Software.JAVA)) {
-            // The opt-in includes unknown versions.
-            if (omitted != null && !Release.of(library.version()).equals(Release.UNKNOWN)) {
+            if (Release.of(library.version()).equals(Release.UNKNOWN)) {
+                return OMITTED + HarmfulVersions.UNKNOWN_VERSION_RISK + ". Do not subscribe it";
+            }
+            if (omitted != null) {
                 return omitted + "Upgrade the client";
             }
             String needsZstd = omission(Trigger.ZSTD, software);
             if (needsZstd != null) {
-                return needsZstd + "To opt in, enable java" + HarmfulVersions.OPT_IN_SUFFIX + " in client-metrics.yaml";
+                return needsZstd + "To opt in, enable java" + HarmfulVersions.OPT_IN_SUFFIX
+                        + " in client-metrics.yaml, with a client_id selector for the applications that can load zstd";
             }
             return isBefore(library, "3.7.0")
                     ? "too old: Java clients push from 3.7"
@@ -140,14 +145,15 @@ final class SoftwareInventory {
             return "unknown: there are too many software names and versions to report each one";
         }
         return OTHERS_WITH_SUPPORT.contains(library.name())
-                ? NO_SUBSCRIPTION + ", or the version is too old"
+                ? NO_SUBSCRIPTION
+                        + ", the version is too old, or the application has disabled client metrics (as the OpenTelemetry Collector does)"
                 : "not known to support KIP-714";
     }
 
     private static @Nullable String omission(Trigger trigger, Software software) {
         return HarmfulVersions.causedBy(trigger, software).stream()
                 .findFirst()
-                .map(defect -> "the recommended subscriptions omit this version, because it " + defect.text() + ". ")
+                .map(defect -> OMITTED + defect.text() + ". ")
                 .orElse(null);
     }
 

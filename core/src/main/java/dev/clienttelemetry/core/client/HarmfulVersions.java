@@ -16,6 +16,10 @@ public final class HarmfulVersions {
     /** The suffix of a subscription name that confirms that the subscription's Java clients can load zstd. */
     public static final String OPT_IN_SUFFIX = "-with-zstd";
 
+    /** Why no subscription should match a Java client that reports no version, as a verb phrase like a defect's text. */
+    public static final String UNKNOWN_VERSION_RISK =
+            "may be a shaded jar that a subscription breaks, such as Flink's SQL connector";
+
     private static final List<Defect> ALL = load();
 
     /** The event that triggers a defect. */

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -259,20 +260,26 @@ public final class SubscriptionReview {
                 || !matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_NAME, JAVA_NAME)) {
             return;
         }
-        javaDefect(subscription, Trigger.SUBSCRIPTION, Kind.JAVA_VERSION, RECOMMENDED + ".");
+        javaDefect(subscription, Trigger.SUBSCRIPTION)
+                .or(() -> unknownJavaVersion(subscription))
+                .ifPresent(reason -> warn(subscription, Kind.JAVA_VERSION, reason, RECOMMENDED + "."));
         if (!subscription.name().endsWith(HarmfulVersions.OPT_IN_SUFFIX)) {
-            javaDefect(
-                    subscription,
-                    Trigger.ZSTD,
-                    Kind.ZSTD,
-                    RECOMMENDED + ". If all these clients can load zstd, end the subscription's name with '"
-                            + HarmfulVersions.OPT_IN_SUFFIX + "'.");
+            String remedy = RECOMMENDED + ". If all these clients can load zstd, end the subscription's name with '"
+                    + HarmfulVersions.OPT_IN_SUFFIX + "'.";
+            javaDefect(subscription, Trigger.ZSTD).ifPresent(reason -> warn(subscription, Kind.ZSTD, reason, remedy));
         }
     }
 
-    /** Warns about the first release or vendor build that the subscription matches, and that has a defect with this trigger. */
-    private void javaDefect(Subscription subscription, Trigger trigger, Kind kind, String remedy) {
-        affectedReleases(Software.JAVA, trigger)
+    private static Optional<String> unknownJavaVersion(Subscription subscription) {
+        return matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_VERSION, List.of("unknown"))
+                ? Optional.of("it matches a Java client with the version 'unknown', which "
+                        + HarmfulVersions.UNKNOWN_VERSION_RISK)
+                : Optional.empty();
+    }
+
+    /** Describes the first release or vendor build that the subscription matches, and that has a defect with this trigger. */
+    private static Optional<String> javaDefect(Subscription subscription, Trigger trigger) {
+        return affectedReleases(Software.JAVA, trigger)
                 .flatMap(release ->
                         Stream.concat(Stream.of(release.toString(), release + "-1"), release.confluentVersions()))
                 .distinct()
@@ -280,8 +287,7 @@ public final class SubscriptionReview {
                 .flatMap(version -> HarmfulVersions.causedBy(trigger, new Software(Software.JAVA, version)).stream()
                         .map(defect ->
                                 "among others, it matches the Java client " + version + ", which " + defect.text()))
-                .findFirst()
-                .ifPresent(reason -> warn(subscription, kind, reason, remedy));
+                .findFirst();
     }
 
     /**

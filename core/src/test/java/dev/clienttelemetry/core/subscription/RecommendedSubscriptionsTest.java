@@ -74,8 +74,7 @@ class RecommendedSubscriptionsTest {
                 "3.9.1.redhat-00001",
                 "4.0.0",
                 "7.9.0-ccs",
-                "8.0.3-ccs",
-                "unknown"
+                "8.0.3-ccs"
             })
     void javaVersionsThatFailWithoutZstdAreSubscribedOnlyAfterOptingIn(String version) throws Exception {
         assertThat(requested(JAVA, version)).isEmpty();
@@ -104,12 +103,20 @@ class RecommendedSubscriptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"3.7.0", "3.7.1", "3.8.0", "7.7.0-ccs", "7.8.0-ccs"})
     void theReviewWarnsIfTheOptInIsExtendedToAVersionThatHangsInClose(String version) throws Exception {
-        SubscriptionSet extended = optedIn(Files.readString(FILE).replace("|unknown", "|" + version));
+        SubscriptionSet extended = optInExtendedTo(version);
 
         assertThat(SubscriptionReview.of(extended, 1))
                 .singleElement()
                 .asString()
                 .contains(version + ",", "close()");
+    }
+
+    @Test
+    void theReviewWarnsIfTheOptInIsExtendedToTheVersionUnknown() throws Exception {
+        assertThat(SubscriptionReview.of(optInExtendedTo("unknown"), 1))
+                .singleElement()
+                .asString()
+                .contains("'unknown'", "shaded jar", "selectors of the recommended");
     }
 
     @Test
@@ -152,6 +159,10 @@ class RecommendedSubscriptionsTest {
                 .isNotEqualTo(HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software)
                                 .isEmpty()
                         && HarmfulVersions.causedBy(Trigger.ZSTD, software).isEmpty());
+    }
+
+    private SubscriptionSet optInExtendedTo(String version) throws Exception {
+        return optedIn(Files.readString(FILE).replace("|7\\.9|", "|7\\.9|" + version + "|"));
     }
 
     /** Returns the recommended file with its commented-out subscription enabled. */

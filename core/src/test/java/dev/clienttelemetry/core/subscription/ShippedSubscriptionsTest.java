@@ -6,6 +6,8 @@ package dev.clienttelemetry.core.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.subscription.SubscriptionWarning.Kind;
 import java.io.IOException;
 import java.io.StringReader;
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +72,17 @@ class ShippedSubscriptionsTest {
     }
 
     @Test
+    void noneMatchesAJavaClientWithoutAVersion() {
+        Client shaded =
+                new Client("billing-1", Software.JAVA, "unknown", "127.0.0.1", "1", "User:a", "PLAINTEXT", "PLAINTEXT");
+
+        assertThat(SETS).allSatisfy((place, set) -> assertThat(
+                        set.compile(Uuid.randomUuid(), shaded).metrics())
+                .as(place)
+                .isEmpty());
+    }
+
+    @Test
     void javaAndRe2jAgreeOnEverySelector() {
         List<String> values = values();
         List<MatchSelector> selectors = SETS.values().stream()
@@ -77,7 +91,7 @@ class ShippedSubscriptionsTest {
                 .distinct()
                 .toList();
 
-        assertThat(selectors).anyMatch(selector -> selector.regex().contains("unknown"));
+        assertThat(selectors).anyMatch(selector -> selector.regex().contains("|7\\.9|"));
         for (MatchSelector selector : selectors) {
             com.google.re2j.Pattern re2j = com.google.re2j.Pattern.compile(selector.regex());
             assertThat(values.stream().filter(re2j::matches).toList())
