@@ -34,6 +34,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       # Lets the image's user write to the volume. Changing the ownership on every start would widen the file's permissions.
+      # OpenShift reportedly rejects a fixed fsGroup (untested), so remove fsGroup there. The console runs with any user id.
       securityContext: {fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: console

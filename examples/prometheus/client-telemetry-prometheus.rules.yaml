@@ -22,6 +22,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesdropped
@@ -37,6 +38,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysnapshotsdropped
@@ -45,6 +47,7 @@ groups:
         expr: min by (kafka_cluster_id, kafka_node_id, client_telemetry_exporter) (client_telemetry_backend_reachable_ratio) == 0
         for: 5m
         labels:
+          alert_source: kafka-client-telemetry
           severity: critical
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendunreachable
@@ -55,6 +58,7 @@ groups:
           unless group by (kafka_cluster_id, kafka_node_id) (last_over_time(client_telemetry_plugin_exports_total[10m]))
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: critical
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
@@ -76,6 +80,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrejected
@@ -86,6 +91,7 @@ groups:
           / max by (kafka_cluster_id, kafka_node_id) (client_telemetry_buffer_limit_bytes) > 0.8
         for: 2m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybufferfull
@@ -94,6 +100,7 @@ groups:
         expr: max by (kafka_cluster_id, kafka_node_id) (client_telemetry_state_usage_bytes / client_telemetry_state_limit_bytes) > 0.8
         for: 5m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatenearlyfull
@@ -106,6 +113,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatedropped
@@ -114,6 +122,7 @@ groups:
         expr: max by (kafka_cluster_id) (client_telemetry_subscription_drifted) > 0
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsdrifted
@@ -126,6 +135,7 @@ groups:
           )
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsourcefailing
@@ -134,6 +144,7 @@ groups:
         expr: client_telemetry:pushing_share:ratio < 0.8 * quantile_over_time(0.5, client_telemetry:pushing_share:ratio[1h] offset 1h)
         for: 15m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetryclientssilent
@@ -146,6 +157,7 @@ groups:
           and (client_telemetry:partition_lag:max > 1.1 * (client_telemetry:partition_lag:max offset 10m))
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerlaggrowing
@@ -154,6 +166,7 @@ groups:
         expr: sum by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_record_error_total[10m])) > 0
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerrecorderrors
@@ -162,6 +175,7 @@ groups:
         expr: sum by (kafka_cluster_id, error_type) (rate(client_telemetry_broker_produce_errors_total[5m])) > 0
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkawritesrejected
@@ -175,6 +189,7 @@ groups:
           )
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
@@ -192,6 +207,7 @@ groups:
           )
         for: 45m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerrebalancestorm
@@ -200,6 +216,7 @@ groups:
         expr: sum by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_buffer_exhausted_total[10m])) > 0
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerbufferexhausted
@@ -220,6 +237,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: info
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion

@@ -19,6 +19,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesdropped
@@ -34,6 +35,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysnapshotsdropped
@@ -42,6 +44,7 @@ groups:
         expr: min by (kafka\.cluster\.id, kafka\.node\.id, client_telemetry\.exporter) ({"client_telemetry.backend.reachable"}) == 0
         for: 5m
         labels:
+          alert_source: kafka-client-telemetry
           severity: critical
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendunreachable
@@ -52,6 +55,7 @@ groups:
           unless group by (kafka\.cluster\.id, kafka\.node\.id) (last_over_time({"client_telemetry.plugin.exports"}[10m]))
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: critical
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
@@ -73,6 +77,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrejected
@@ -83,6 +88,7 @@ groups:
           / max by (kafka\.cluster\.id, kafka\.node\.id) ({"client_telemetry.buffer.limit"}) > 0.8
         for: 2m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybufferfull
@@ -91,6 +97,7 @@ groups:
         expr: max by (kafka\.cluster\.id, kafka\.node\.id) ({"client_telemetry.state.usage"} / {"client_telemetry.state.limit"}) > 0.8
         for: 5m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatenearlyfull
@@ -103,6 +110,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatedropped
@@ -111,6 +119,7 @@ groups:
         expr: max by (kafka\.cluster\.id) ({"client_telemetry.subscription.drifted"}) > 0
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsdrifted
@@ -123,6 +132,7 @@ groups:
           )
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsourcefailing
@@ -131,6 +141,7 @@ groups:
         expr: client_telemetry:pushing_share:ratio < 0.8 * quantile_over_time(0.5, client_telemetry:pushing_share:ratio[1h] offset 1h)
         for: 15m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetryclientssilent
@@ -143,6 +154,7 @@ groups:
           and (client_telemetry:partition_lag:max > 1.1 * (client_telemetry:partition_lag:max offset 10m))
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerlaggrowing
@@ -151,6 +163,7 @@ groups:
         expr: sum by (cluster_id, principal, client_application) (increase({"kafka.application.org.apache.kafka.producer.record.error.total"}[10m])) > 0
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerrecorderrors
@@ -159,6 +172,7 @@ groups:
         expr: sum by (kafka\.cluster\.id, error\.type) (rate({"client_telemetry.broker.produce.errors"}[5m])) > 0
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkawritesrejected
@@ -172,6 +186,7 @@ groups:
           )
         for: 10m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
@@ -189,6 +204,7 @@ groups:
           )
         for: 45m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerrebalancestorm
@@ -197,6 +213,7 @@ groups:
         expr: sum by (cluster_id, principal, client_application) (increase({"kafka.application.org.apache.kafka.producer.buffer.exhausted.total"}[10m])) > 0
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: warning
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerbufferexhausted
@@ -217,6 +234,7 @@ groups:
           )
         for: 0m
         labels:
+          alert_source: kafka-client-telemetry
           severity: info
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion

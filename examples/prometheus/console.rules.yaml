@@ -12,6 +12,7 @@ groups:
           )
         # Keeps the alert firing across a failed scrape or a restart of the console.
         keep_firing_for: 3m
+        labels: {alert_source: kafka-client-telemetry}
         annotations:
           summary: >-
             {{ $labels.subject }} is losing data, has stopped or is far behind:
@@ -30,14 +31,14 @@ groups:
             unless on (job, instance) client_metrics_console_ready
           )
         for: 2m
-        labels: {severity: critical}
+        labels: {alert_source: kafka-client-telemetry, severity: critical}
         annotations:
           summary: The console cannot be scraped. Its alerts will resolve, even if the problems continue.
 
       - alert: KafkaClientConsoleStale
         expr: max by (job, url) (client_metrics_console_ready) == 0
         for: 5m
-        labels: {severity: critical}
+        labels: {alert_source: kafka-client-telemetry, severity: critical}
         annotations:
           summary: The console cannot read the cluster, or its evaluation fails. It cannot detect new problems. See its log.
           runbook_url: '{{ $labels.url }}'
@@ -51,7 +52,7 @@ groups:
             )
           )
         for: 5m
-        labels: {severity: warning}
+        labels: {alert_source: kafka-client-telemetry, severity: warning}
         annotations:
           summary: The console cannot read or examine a part of the cluster, or cannot write its state file. See "Not checked" and its log.
           runbook_url: '{{ $labels.url }}findings'
@@ -61,7 +62,7 @@ groups:
       - alert: KafkaClientConsoleHiddenResources
         expr: group by (job, url) (client_metrics_console_gaps{kind="hidden"})
         for: 5m
-        labels: {severity: info}
+        labels: {alert_source: kafka-client-telemetry, severity: info}
         annotations:
           summary: Clients name groups or transactions that the console cannot see. Check its permissions; see "Not checked".
           runbook_url: '{{ $labels.url }}findings'

@@ -27,6 +27,7 @@ spec:
             )
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesdropped
@@ -42,6 +43,7 @@ spec:
             )
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysnapshotsdropped
@@ -50,6 +52,7 @@ spec:
           expr: min by (kafka_cluster_id, kafka_node_id, client_telemetry_exporter) (client_telemetry_backend_reachable_ratio) == 0
           for: 5m
           labels:
+            alert_source: kafka-client-telemetry
             severity: critical
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendunreachable
@@ -60,6 +63,7 @@ spec:
             unless group by (kafka_cluster_id, kafka_node_id) (last_over_time(client_telemetry_plugin_exports_total[10m]))
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: critical
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
@@ -81,6 +85,7 @@ spec:
             )
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrejected
@@ -91,6 +96,7 @@ spec:
             / max by (kafka_cluster_id, kafka_node_id) (client_telemetry_buffer_limit_bytes) > 0.8
           for: 2m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybufferfull
@@ -99,6 +105,7 @@ spec:
           expr: max by (kafka_cluster_id, kafka_node_id) (client_telemetry_state_usage_bytes / client_telemetry_state_limit_bytes) > 0.8
           for: 5m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatenearlyfull
@@ -111,6 +118,7 @@ spec:
             )
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatedropped
@@ -119,6 +127,7 @@ spec:
           expr: max by (kafka_cluster_id) (client_telemetry_subscription_drifted) > 0
           for: 10m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsdrifted
@@ -131,6 +140,7 @@ spec:
             )
           for: 10m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsourcefailing
@@ -139,6 +149,7 @@ spec:
           expr: client_telemetry:pushing_share:ratio < 0.8 * quantile_over_time(0.5, client_telemetry:pushing_share:ratio[1h] offset 1h)
           for: 15m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetryclientssilent
@@ -151,6 +162,7 @@ spec:
             and (client_telemetry:partition_lag:max > 1.1 * (client_telemetry:partition_lag:max offset 10m))
           for: 10m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerlaggrowing
@@ -159,6 +171,7 @@ spec:
           expr: sum by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_record_error_total[10m])) > 0
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerrecorderrors
@@ -167,6 +180,7 @@ spec:
           expr: sum by (kafka_cluster_id, error_type) (rate(client_telemetry_broker_produce_errors_total[5m])) > 0
           for: 10m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkawritesrejected
@@ -180,6 +194,7 @@ spec:
             )
           for: 10m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
@@ -197,6 +212,7 @@ spec:
             )
           for: 45m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerrebalancestorm
@@ -205,6 +221,7 @@ spec:
           expr: sum by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_buffer_exhausted_total[10m])) > 0
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerbufferexhausted
@@ -225,6 +242,7 @@ spec:
             )
           for: 0m
           labels:
+            alert_source: kafka-client-telemetry
             severity: info
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion
@@ -238,6 +256,8 @@ spec:
               * on (job, instance) group_left (url) topk by (job, instance) (1, timestamp(client_metrics_console_ready))
             )
           keep_firing_for: 3m
+          labels:
+            alert_source: kafka-client-telemetry
           annotations:
             summary: '{{ $labels.subject }} is losing data, has stopped or is far behind: {{- range printf "group by (rule) (client_metrics_findings{severity=''critical'', job=%q, subject=%q})" $labels.job $labels.subject | query }} {{ .Labels.rule }}{{ end }}'
             runbook_url: '{{ $labels.url }}findings?subject={{ urlquery $labels.subject }}'
@@ -251,6 +271,7 @@ spec:
             )
           for: 2m
           labels:
+            alert_source: kafka-client-telemetry
             severity: critical
           annotations:
             summary: The console cannot be scraped. Its alerts will resolve, even if the problems continue.
@@ -258,6 +279,7 @@ spec:
           expr: max by (job, url) (client_metrics_console_ready) == 0
           for: 5m
           labels:
+            alert_source: kafka-client-telemetry
             severity: critical
           annotations:
             summary: The console cannot read the cluster, or its evaluation fails. It cannot detect new problems. See its log.
@@ -272,6 +294,7 @@ spec:
             )
           for: 5m
           labels:
+            alert_source: kafka-client-telemetry
             severity: warning
           annotations:
             summary: The console cannot read or examine a part of the cluster, or cannot write its state file. See "Not checked" and its log.
@@ -280,6 +303,7 @@ spec:
           expr: group by (job, url) (client_metrics_console_gaps{kind="hidden"})
           for: 5m
           labels:
+            alert_source: kafka-client-telemetry
             severity: info
           annotations:
             summary: Clients name groups or transactions that the console cannot see. Check its permissions; see "Not checked".

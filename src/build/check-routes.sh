@@ -1,10 +1,13 @@
 #!/usr/bin/env bash
-# Checks examples/prometheus/alertmanager.yaml with amtool, and tests which receivers get an alert.
+# Checks examples/prometheus/alertmanager.yaml with amtool, and tests which receivers get an alert, also if its route is a child
+# route as in kubernetes.md.
 #
 # usage: check-routes.sh AMTOOL
 set -euo pipefail
 amtool=$1
-config=$(dirname "$0")/../../examples/prometheus/alertmanager.yaml
+root=$(dirname "$0")/../..
+example=$root/examples/prometheus/alertmanager.yaml
+config=$example
 
 expect() {
     "$amtool" config routes test --config.file="$config" --verify.receivers="$1" "${@:2}"
@@ -15,3 +18,23 @@ expect pagerduty,slack alertname=KafkaClientCriticalFinding severity=critical 's
 expect pagerduty,slack alertname=KafkaClientConsoleDown severity=critical
 expect slack alertname=KafkaProducerRecordErrors severity=warning
 expect slack severity=info
+
+matcher=$(grep -o '<!-- recipe: route-matcher -->.*' "$root/src/site/markdown/kubernetes.md" | cut -d'`' -f2)
+config=$(mktemp)
+trap 'rm -f "$config"' EXIT
+cat >"$config" <<EOF
+route:
+  receiver: existing
+  routes:
+    - matchers: ['$matcher']
+$(sed -n '/^route:/,/^receivers:/s/^ /     /p' "$example")
+$(sed -n '/^receivers:/,$p' "$example")
+  - name: existing
+EOF
+
+# GeneratedFilesTest checks that each of our alerts has this label.
+ours=alert_source=kafka-client-telemetry
+expect pagerduty,slack "$ours" alertname=ClientTelemetryBrokerSilent severity=critical
+expect slack "$ours" alertname=KafkaConsumerLagGrowing severity=warning
+expect existing alertname=KafkaBrokerContainersDown severity=major
+expect existing alertname=KafkaConsumerGroupLag severity=critical

@@ -17,7 +17,7 @@ tests:
       - alertname: KafkaClientCriticalFinding
         eval_time: 4m
         exp_alerts:
-          - exp_labels: &identity {job: c, url: "http://c/", severity: critical, subject: 'group "a\b" & c'}
+          - exp_labels: &identity {alert_source: kafka-client-telemetry, job: c, url: "http://c/", severity: critical, subject: 'group "a\b" & c'}
             exp_annotations:
               summary: 'group "a\b" & c is losing data, has stopped or is far behind: partition-stuck'
               runbook_url: &link http://c/findings?subject=group+%22a%5Cb%22+%26+c
@@ -47,7 +47,7 @@ tests:
       - expr: count_over_time(ALERTS{alertname="KafkaClientCriticalFinding"}[1h])
         eval_time: 19m
         exp_samples:
-          - labels: '{alertname="KafkaClientCriticalFinding", alertstate="firing", job="c", url="http://c/", severity="critical", subject="group g"}'
+          - labels: '{alertname="KafkaClientCriticalFinding", alertstate="firing", alert_source="kafka-client-telemetry", job="c", url="http://c/", severity="critical", subject="group g"}'
             value: 20
       - expr: &firing count by (alertname) (last_over_time(ALERTS{alertstate="firing", subject=""}[1h]))
         eval_time: 19m

@@ -19,6 +19,6 @@ tests:
       - eval_time: 35m
         alertname: KafkaTopicSilent
         exp_alerts:
-          - exp_labels: {cluster_id: silent, topic: orders, severity: warning}
+          - exp_labels: {alert_source: kafka-client-telemetry, cluster_id: silent, topic: orders, severity: warning}
             exp_annotations: {summary: orders has received no record for 15 minutes}
       - {eval_time: 41m, alertname: KafkaTopicSilent}

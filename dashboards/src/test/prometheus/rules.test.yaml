@@ -22,7 +22,7 @@ tests:
       - eval_time: 5m
         alertname: ClientTelemetryPushesDropped
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2', error_type: 'buffer_full', client_telemetry_exporter: 'otlp'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2', error_type: 'buffer_full', client_telemetry_exporter: 'otlp'}
             exp_annotations:
               summary: 'Broker 2 of cluster c lost 5 pushes in 15 minutes: buffer_full'
       - eval_time: 20m
@@ -32,6 +32,7 @@ tests:
         alertname: ClientTelemetryPushesDropped
         exp_alerts:
           - exp_labels:
+              alert_source: kafka-client-telemetry
               severity: warning
               kafka_cluster_id: 'c'
               kafka_node_id: '1'
@@ -54,13 +55,13 @@ tests:
       - eval_time: 5m
         alertname: ClientTelemetrySnapshotsDropped
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2'}
             exp_annotations:
               summary: 'Broker 2 of cluster c lost application metrics or its own metrics'
       - eval_time: 25m
         alertname: ClientTelemetrySnapshotsDropped
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
             exp_annotations:
               summary: 'Broker 1 of cluster c lost application metrics or its own metrics'
       - eval_time: 40m
@@ -81,6 +82,7 @@ tests:
         alertname: ClientTelemetryBackendUnreachable
         exp_alerts:
           - exp_labels:
+              alert_source: kafka-client-telemetry
               severity: critical
               kafka_cluster_id: 'c'
               kafka_node_id: '1'
@@ -102,6 +104,7 @@ tests:
         alertname: ClientTelemetryBrokerSilent
         exp_alerts:
           - exp_labels:
+              alert_source: kafka-client-telemetry
               severity: critical
               kafka_cluster_id: 'c'
               kafka_node_id: '1'
@@ -127,6 +130,7 @@ tests:
         alertname: ClientTelemetryBufferFull
         exp_alerts:
           - exp_labels:
+              alert_source: kafka-client-telemetry
               severity: warning
               kafka_cluster_id: 'c'
               kafka_node_id: '1'
@@ -147,6 +151,7 @@ tests:
         alertname: ClientTelemetrySubscriptionsDrifted
         exp_alerts:
           - exp_labels:
+              alert_source: kafka-client-telemetry
               severity: warning
               kafka_cluster_id: 'c'
             exp_annotations:
@@ -173,12 +178,13 @@ tests:
         alertname: ClientTelemetrySubscriptionSourceFailing
         exp_alerts:
           - exp_labels:
+              alert_source: kafka-client-telemetry
               severity: warning
               kafka_cluster_id: 'c'
               kafka_node_id: '1'
             exp_annotations:
               summary: 'Broker 1 of cluster c cannot read its subscriptions or cannot compare them with the cluster'
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '3'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '3'}
             exp_annotations:
               summary: 'Broker 3 of cluster c cannot read its subscriptions or cannot compare them with the cluster'
   - name: ClientTelemetryClientsSilent
@@ -205,6 +211,7 @@ tests:
         alertname: ClientTelemetryClientsSilent
         exp_alerts:
           - exp_labels:
+              alert_source: kafka-client-telemetry
               severity: warning
               kafka_cluster_id: 'c'
             exp_annotations:
@@ -226,16 +233,16 @@ tests:
       - eval_time: 5m
         alertname: ClientTelemetryPushesRejected
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2', error_type: 'INVALID_RECORD'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2', error_type: 'INVALID_RECORD'}
             exp_annotations:
               summary: 'Broker 2 of cluster c rejected pushes as too large or malformed: INVALID_RECORD'
       - eval_time: 25m
         alertname: ClientTelemetryPushesRejected
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1', error_type: 'INVALID_RECORD'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1', error_type: 'INVALID_RECORD'}
             exp_annotations:
               summary: 'Broker 1 of cluster c rejected pushes as too large or malformed: INVALID_RECORD'
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: 'gateway', error_type: 'truncated'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: 'gateway', error_type: 'truncated'}
             exp_annotations:
               summary: 'Broker gateway of cluster c rejected pushes as too large or malformed: truncated'
       - eval_time: 50m
@@ -261,7 +268,7 @@ tests:
       - eval_time: 20m
         alertname: ClientTelemetryStateNearlyFull
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
             exp_annotations:
               summary: 'Broker 1 of cluster c uses 87.4% of client.telemetry.state.max.bytes'
   - name: ClientTelemetryStateDropped
@@ -276,7 +283,7 @@ tests:
       - eval_time: 25m
         alertname: ClientTelemetryStateDropped
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
             exp_annotations:
               summary: 'Broker 1 of cluster c has no memory left for the series of some clients'
       - eval_time: 50m
@@ -300,7 +307,7 @@ tests:
       - eval_time: 21m
         alertname: KafkaConsumerLagGrowing
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'slow', group_id: 'slow'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'slow', group_id: 'slow'}
             exp_annotations:
               summary: 'The highest reported partition lag of group slow grew by 5k records in 10 minutes'
     promql_expr_test:
@@ -324,7 +331,7 @@ tests:
       - eval_time: 35m
         alertname: KafkaProducerRecordErrors
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'billing'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'billing'}
             exp_annotations:
               summary: 'billing of User:a failed to send 30 records in 10 minutes'
   - name: KafkaProducerBufferExhausted
@@ -343,7 +350,7 @@ tests:
       - eval_time: 35m
         alertname: KafkaProducerBufferExhausted
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'billing'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'billing'}
             exp_annotations:
               summary: 'billing of User:a rejected 30 records in 10 minutes because its buffer was full'
   - name: KafkaApplicationStopped
@@ -373,19 +380,19 @@ tests:
       - eval_time: 71m
         alertname: KafkaApplicationStopped
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-spark-job'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-spark-job'}
             exp_annotations:
               summary: 'my-spark-job of User:a has not produced or consumed a record for 10 minutes'
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-producer'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-producer'}
             exp_annotations:
               summary: 'my-producer of User:a has not produced or consumed a record for 10 minutes'
       - eval_time: 125m
         alertname: KafkaApplicationStopped
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-spark-job'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-spark-job'}
             exp_annotations:
               summary: 'my-spark-job of User:a has not produced or consumed a record for 10 minutes'
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-producer'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-producer'}
             exp_annotations:
               summary: 'my-producer of User:a has not produced or consumed a record for 10 minutes'
       - eval_time: 132m
@@ -409,10 +416,10 @@ tests:
       - eval_time: 12m
         alertname: KafkaClientThrottled
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'writer'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'writer'}
             exp_annotations:
               summary: 'Quotas are throttling writer of User:a by 200 ms'
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'reader'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'reader'}
             exp_annotations:
               summary: 'Quotas are throttling reader of User:a by 300 ms'
   - name: KafkaConsumerRebalanceStorm
@@ -429,7 +436,7 @@ tests:
       - eval_time: 50m
         alertname: KafkaConsumerRebalanceStorm
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'restless', group_id: 'restless'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'restless', group_id: 'restless'}
             exp_annotations:
               summary: 'Group restless has rebalanced repeatedly for 45 minutes'
   - name: KafkaWritesRejected
@@ -448,7 +455,7 @@ tests:
       - eval_time: 13m
         alertname: KafkaWritesRejected
         exp_alerts:
-          - exp_labels: {severity: warning, kafka_cluster_id: 'c', error_type: 'TOPIC_AUTHORIZATION_FAILED'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', error_type: 'TOPIC_AUTHORIZATION_FAILED'}
             exp_annotations:
               summary: 'The brokers of cluster c have been rejecting writes with TOPIC_AUTHORIZATION_FAILED'
       - eval_time: 26m
@@ -497,10 +504,10 @@ tests:
       - eval_time: 50m
         alertname: KafkaConsumerRebalanceStorm
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'crashing', group_id: 'crashing'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'crashing', group_id: 'crashing'}
             exp_annotations:
               summary: 'Group crashing has rebalanced repeatedly for 45 minutes'
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'late', group_id: 'late'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'late', group_id: 'late'}
             exp_annotations:
               summary: 'Group late has rebalanced repeatedly for 45 minutes'
   - name: Share consumers and librdkafka
@@ -520,22 +527,22 @@ tests:
       - eval_time: 50m
         alertname: KafkaConsumerRebalanceStorm
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'python', group_id: 'python'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'python', group_id: 'python'}
             exp_annotations:
               summary: 'Group python has rebalanced repeatedly for 45 minutes'
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'queue', group_id: 'queue'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'queue', group_id: 'queue'}
             exp_annotations:
               summary: 'Group queue has rebalanced repeatedly for 45 minutes'
       - eval_time: 50m
         alertname: KafkaClientThrottled
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'queue'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'queue'}
             exp_annotations:
               summary: 'Quotas are throttling queue of User:a by 300 ms'
       - eval_time: 50m
         alertname: KafkaApplicationStopped
         exp_alerts:
-          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-spark-job'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-spark-job'}
             exp_annotations:
               summary: 'my-spark-job of User:a has not produced or consumed a record for 10 minutes'
   - name: KafkaClientHarmfulVersion
@@ -571,18 +578,18 @@ tests:
       - eval_time: 3m
         alertname: KafkaClientHarmfulVersion
         exp_alerts:
-          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '3.6.2'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: info, client_software_name: 'apache-kafka-java', client_software_version: '3.6.2'}
             exp_annotations:
               summary: 'apache-kafka-java 3.6.2 is in use and has a known defect'
-          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '3.9.1'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: info, client_software_name: 'apache-kafka-java', client_software_version: '3.9.1'}
             exp_annotations:
               summary: 'apache-kafka-java 3.9.1 is in use and has a known defect'
-          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '4.2.0'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: info, client_software_name: 'apache-kafka-java', client_software_version: '4.2.0'}
             exp_annotations:
               summary: 'apache-kafka-java 4.2.0 is in use and has a known defect'
-          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '7.9.2-ccs'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: info, client_software_name: 'apache-kafka-java', client_software_version: '7.9.2-ccs'}
             exp_annotations:
               summary: 'apache-kafka-java 7.9.2-ccs is in use and has a known defect'
-          - exp_labels: {severity: info, client_software_name: 'confluent-kafka-python', client_software_version: '2.6.0-rdkafka-2.6.1'}
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: info, client_software_name: 'confluent-kafka-python', client_software_version: '2.6.0-rdkafka-2.6.1'}
             exp_annotations:
               summary: 'confluent-kafka-python 2.6.0-rdkafka-2.6.1 is in use and has a known defect'

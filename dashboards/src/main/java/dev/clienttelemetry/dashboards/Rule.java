@@ -42,7 +42,8 @@ record Rule(
         entry.put("expr", QueryLayout.of(naming.translate(expression.strip().replaceAll("\\s+", " "))));
         if (summary != null) {
             entry.put("for", hold);
-            entry.put("labels", Map.of("severity", severity));
+            // Each rule has the label for routing, because Prometheus 2 has no labels for a group of rules.
+            entry.put("labels", new TreeMap<>(Map.of("alert_source", "kafka-client-telemetry", "severity", severity)));
             entry.put(
                     "annotations",
                     new TreeMap<>(Map.of(

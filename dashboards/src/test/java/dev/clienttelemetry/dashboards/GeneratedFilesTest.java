@@ -6,11 +6,15 @@ package dev.clienttelemetry.dashboards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.clienttelemetry.core.client.HarmfulVersions;
 import dev.clienttelemetry.core.client.Software;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -172,6 +176,29 @@ class GeneratedFilesTest {
 
         assertThat(Stream.concat(Rules.PLUGIN.stream(), Rules.CLIENTS.stream()).map(rule -> "### " + rule.name()))
                 .isSubsetOf(lines);
+    }
+
+    @Test
+    void eachAlertHasTheLabelThatTheGuideRoutesBy() throws IOException {
+        List<String> files = new ArrayList<>(List.of(
+                Recipe.read("operations.md", "application-stopped"),
+                Recipe.read("operations.md", "topic-silent"),
+                Files.readString(EXAMPLES.resolve("prometheus/console.rules.yaml"))));
+        GeneratedFiles.all(EXAMPLES).forEach((path, content) -> {
+            if (path.endsWith(".yaml")) {
+                files.add(content);
+            }
+        });
+        String matcher = Recipe.read("kubernetes.md", "route-matcher");
+
+        for (String file : files) {
+            JsonNode rules = new ObjectMapper()
+                    .valueToTree(new Load(LoadSettings.builder().build()).loadFromString(file));
+            assertThat(rules.findParents("alert")).isNotEmpty().allSatisfy(alert -> assertThat(
+                            "alert_source = " + alert.at("/labels/alert_source"))
+                    .isEqualTo(matcher));
+        }
+        assertThat(Recipe.read("kubernetes.md", "inhibition-matcher")).isEqualTo(matcher.replace("=", "!="));
     }
 
     @Test
