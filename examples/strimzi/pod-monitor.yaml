@@ -17,5 +17,6 @@ spec:
           regex: (.+):\d+
           replacement: $1:9464
           targetLabel: __address__
-      # This must not exceed client.telemetry.applications.interval.ms, which is 60 s by default.
-      interval: 30s
+      # This should equal client.telemetry.applications.interval.ms, which is 60 s by default. A shorter interval distorts
+      # rates, and a longer one can miss the initial zero of a counter.
+      interval: 60s

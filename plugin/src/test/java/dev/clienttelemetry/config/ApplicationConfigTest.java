@@ -14,6 +14,7 @@ import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.BiPredicate;
@@ -34,6 +35,14 @@ class ApplicationConfigTest {
         assertThat(exports(export, "orders-1", "4.4.0")).isTrue();
         assertThat(exports(export, "orders-1", "3.9.0")).isFalse();
         assertThat(exports(export, "billing", "4.4.0")).isFalse();
+    }
+
+    @Test
+    void theDocumentedScrapesHaveTheDefaultIntervalOfApplicationMetrics() throws IOException {
+        String interval = config(Map.of()).getInt(Keys.APPLICATIONS_INTERVAL_MS) / 1000 + "s\n";
+
+        assertThat(Recipe.read("backends.md", "scrape")).contains(" scrape_interval: " + interval);
+        assertThat(Path.of("../examples/strimzi/pod-monitor.yaml")).content().contains(" interval: " + interval);
     }
 
     /** A missing client id is empty in a broker, and null in the gateway. */
