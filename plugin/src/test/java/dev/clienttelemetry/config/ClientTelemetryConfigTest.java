@@ -304,6 +304,29 @@ class ClientTelemetryConfigTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            otel.exporter.otlp.headers                 | X-Scope-OrgID=${env:s3cret},b=${env:B} | true
+            client.telemetry.static.labels             | env=${file:/s3cret:env}                | true
+            client.telemetry.producer.sasl.jaas.config | M required password="${own:s3cret}";   | true
+            client.telemetry.admin.sasl.jaas.config    | M required password="${env:s3cret}";   | true
+            client.telemetry.admin.ssl.key.password    | ${own:a}${env:s3cret}                  | true
+            client.telemetry.admin.sasl.jaas.config    | M required password="${own:s3cret}";   | false
+            otel.exporter.otlp.headers                 | a=${s3cret},b={c:d}                    | false
+            ssl.key.password                           | ${env:s3cret}                          | false
+            """)
+    void aPlaceholderThatNothingResolvesIsOneWarningWithoutTheValue(String key, String value, boolean warns) {
+        Map<String, String> host = Map.ofEntries(
+                Map.entry(Keys.EXPORTERS, "otlp,topic"),
+                Map.entry(Keys.SUBSCRIPTIONS_PATH, "client-metrics.yaml"),
+                Map.entry("client.telemetry.admin.config.providers", "own"),
+                Map.entry(key, value));
+
+        assertThat(logOf(host)).hasSize(warns ? 1 : 0).allSatisfy(line -> assertThat(line)
+                .startsWith("WARN " + key + " contains an unresolved placeholder")
+                .doesNotContain("s3cret"));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "topic, broker, , true",
         "topic, broker, '', true",
