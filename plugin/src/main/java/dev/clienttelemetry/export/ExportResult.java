@@ -35,7 +35,7 @@ public record ExportResult(
         TOO_LARGE,
         /** The backend permanently rejects this push because it is too large. */
         RECORD_TOO_LARGE,
-        /** The endpoint rejects every request, because the credentials, the address or the protocol are wrong. */
+        /** The request must not be retried, and later ones may fail too, as with wrong credentials or an internal error. */
         ENDPOINT_REJECTS,
         /** The request was cancelled because the plugin is shutting down. */
         CANCELLED;

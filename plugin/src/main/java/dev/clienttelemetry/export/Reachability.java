@@ -189,7 +189,7 @@ public final class Reachability {
         timedOut = result.errorType().equals("timeout");
         state = State.UNREACHABLE;
         String consequence = result.outcome() == ExportResult.Outcome.ENDPOINT_REJECTS
-                ? "Until this is corrected, it is probed with single pushes, which are dropped,"
+                ? "Until the endpoint accepts a request, it is probed with single pushes, which are dropped,"
                         + " and the others wait in the buffer"
                 : "Pushes are kept and retried, within the limits of client.telemetry.buffer.max.bytes and"
                         + " client.telemetry.batch.max.age.ms";

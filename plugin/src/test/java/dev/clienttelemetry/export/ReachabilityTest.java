@@ -70,7 +70,8 @@ class ReachabilityTest {
 
         assertThat(log.lines()).hasSize(3);
         assertThat(log.lines().get(1)).contains("does the endpoint speak TLS? Pushes are kept");
-        assertThat(log.lines().get(2)).contains("HTTP 401. Until this is corrected, it is probed with single pushes");
+        assertThat(log.lines().get(2))
+                .contains("HTTP 401. Until the endpoint accepts a request, it is probed with single pushes");
     }
 
     @Test

@@ -131,7 +131,7 @@ final class ResultPolicy {
                 log.warn(
                         "endpoint",
                         () -> "Dropped a batch of " + batch.size() + " bytes, because the "
-                                + exporter.descriptor().name() + " endpoint rejects every request: " + result.detail());
+                                + exporter.descriptor().name() + " endpoint rejected it: " + result.detail());
             }
             case CANCELLED -> queue.done(batch, PushDropReason.SHUTDOWN, now);
         }

@@ -135,9 +135,13 @@ final class OtlpResponses {
                 outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
                 remedy = CHECK_CREDENTIALS;
             }
-            case NOT_FOUND, UNIMPLEMENTED -> {
+            case NOT_FOUND -> {
                 outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
                 remedy = CHECK_ADDRESS;
+            }
+            case UNIMPLEMENTED -> {
+                outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
+                remedy = CHECK_ADDRESS + ". A Collector also needs a metrics pipeline with this receiver";
             }
             default -> {
                 outcome = ExportResult.Outcome.ENDPOINT_REJECTS;

@@ -277,6 +277,19 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
+    void theWarningOfOneRejectionSaysNothingAboutOtherRequests() {
+        push("a1");
+        stepAfter(LINGER_MS);
+
+        try (CapturedLog log = new CapturedLog()) {
+            requests.next().answer(ENDPOINT_REJECTS);
+            stepAfter(1);
+
+            assertThat(log.lines("Dropped a batch")).singleElement().asString().contains("endpoint rejected it: ");
+        }
+    }
+
+    @Test
     void afterTheFirstRejectionOnlySinglePushesAreSentUntilOneIsAccepted() {
         push("a1");
         stepAfter(LINGER_MS);

@@ -38,6 +38,7 @@ class OtlpResponsesTest {
                 "; check the credentials in otel.exporter.otlp.headers or client.telemetry.otlp.headers.path";
             case "endpoint" ->
                 "; check host, port and path in otel.exporter.otlp.endpoint, and otel.exporter.otlp.protocol";
+            case "pipeline" -> remedy("endpoint") + ". A Collector also needs a metrics pipeline with this receiver";
             case "log" -> "; see the backend's log";
             default -> throw new IllegalArgumentException(at);
         };
@@ -87,7 +88,7 @@ class OtlpResponsesTest {
         "9, FAILED_PRECONDITION, ENDPOINT_REJECTS, log",
         "10, ABORTED, RETRY,",
         "11, OUT_OF_RANGE, RETRY,",
-        "12, UNIMPLEMENTED, ENDPOINT_REJECTS, endpoint",
+        "12, UNIMPLEMENTED, ENDPOINT_REJECTS, pipeline",
         "13, INTERNAL, ENDPOINT_REJECTS, log",
         "14, UNAVAILABLE, RETRY,",
         "15, DATA_LOSS, RETRY,",
