@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -83,11 +84,8 @@ final class RenewedExporters {
         return timeout.isZero() ? Long.MAX_VALUE : timeout.plus(GRACE).toMillis();
     }
 
-    /** The SDK's exception has a cause only if the request has failed without a response. */
+    /** A result's exception has a cause only if the request has failed without a response. */
     private static boolean isUnanswered(CompletableResultCode result) {
-        if (!result.isDone()) {
-            return true;
-        }
         Throwable failure = result.getFailureThrowable();
         return failure != null && failure.getCause() != null && !isDiscardedResponse(failure.getCause());
     }
@@ -130,6 +128,11 @@ final class RenewedExporters {
         /** Sends a request and waits for it. If it has no response, the next request opens a new connection. */
         CompletableResultCode send(Function<E, CompletableResultCode> request) {
             CompletableResultCode result = request.apply(renewed()).join(maxWaitMs, TimeUnit.MILLISECONDS);
+            if (!result.isDone()) {
+                // The SDK would wait for an unfinished result before it exports again.
+                result = CompletableResultCode.ofExceptionalFailure(
+                        new IOException("The request has not ended", new TimeoutException()));
+            }
             if (isUnanswered(result)) {
                 files.expire();
             }

@@ -18,12 +18,24 @@ import dev.clienttelemetry.testing.receiver.Certificates;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.exporter.otlp.internal.OtlpMetricExporterProvider;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceResponse;
 import io.opentelemetry.proto.collector.logs.v1.LogsServiceGrpc;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
 import io.opentelemetry.proto.collector.metrics.v1.MetricsServiceGrpc;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.export.MetricExporter;
+import io.opentelemetry.sdk.metrics.internal.data.ImmutableGaugeData;
+import io.opentelemetry.sdk.metrics.internal.data.ImmutableLongPointData;
+import io.opentelemetry.sdk.metrics.internal.data.ImmutableMetricData;
+import io.opentelemetry.sdk.resources.Resource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,6 +79,7 @@ class DeadConnectionTest {
     private static final URI URL = URI.create("http://console/");
     private static final Duration RECOVERY = Duration.ofMinutes(2);
     private static final String REJECTED = "rejected";
+    private static final int EXCEEDS_SOCKET_BUFFERS = 8 << 20;
 
     private final Snapshot snapshot = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW)).snapshot(1000);
     private final Map<String, String> settings = new HashMap<>(Map.of("otel.blrp.schedule.delay", "50"));
@@ -121,16 +134,35 @@ class DeadConnectionTest {
     /** The SDK's timeout does not end an HTTP/2 request that is blocked in a write to the socket. */
     @Test
     void aRequestThatExceedsTheSocketBuffersIsSentAgain() throws Exception {
-        int length = 8 << 20;
         settings.put("otel.metrics.exporter", "none");
-        settings.put("otel.attribute.value.length.limit", Integer.toString(length));
+        settings.put("otel.attribute.value.length.limit", Integer.toString(EXCEEDS_SOCKET_BUFFERS));
         OtlpExport export = export(Protocol.GRPC);
         deliver(export, "before");
 
         balancer.forget();
-        emit(export, "large", "x".repeat(length));
+        emit(export, "large", "x".repeat(EXCEEDS_SOCKET_BUFFERS));
 
         await().atMost(RECOVERY).until(() -> findings.contains("large"));
+    }
+
+    /** The SDK would wait for an unfinished result, and export no metrics in the meantime. */
+    @Test
+    void metricsThatExceedTheSocketBuffersFailAndTheNextExportSucceeds() throws Exception {
+        serve(Protocol.GRPC);
+        ConfigProperties config = DefaultConfigProperties.createFromMap(settings);
+        SdkLog log = new SdkLog(line -> {});
+        started.push(log::close);
+        MetricExporter exporter =
+                RenewedExporters.metrics(new OtlpMetricExporterProvider().createExporter(config), config, log);
+        started.push(exporter::shutdown);
+        assertThat(exporter.export(gauge("before")).isSuccess()).isTrue();
+
+        balancer.forget();
+        CompletableResultCode blocked = exporter.export(gauge("x".repeat(EXCEEDS_SOCKET_BUFFERS)));
+
+        assertThat(blocked.isDone()).isTrue();
+        assertThat(blocked.isSuccess()).isFalse();
+        assertThat(exporter.export(gauge("after")).isSuccess()).isTrue();
     }
 
     @ParameterizedTest
@@ -181,16 +213,30 @@ class DeadConnectionTest {
         export.emit(new Change(Change.Kind.FIRING, finding), URL, snapshot);
     }
 
+    private static List<MetricData> gauge(String description) {
+        return List.of(ImmutableMetricData.createLongGauge(
+                Resource.empty(),
+                InstrumentationScopeInfo.empty(),
+                "gauge",
+                description,
+                "",
+                ImmutableGaugeData.create(List.of(ImmutableLongPointData.create(0, 1, Attributes.empty(), 1)))));
+    }
+
     /** Starts a backend, the balancer and the export. */
     private OtlpExport export(Protocol protocol) throws Exception {
+        serve(protocol);
+        OtlpExport export = new OtlpExport(settings, line -> {});
+        started.push(export);
+        return export;
+    }
+
+    private void serve(Protocol protocol) throws Exception {
         boolean tls = protocol == Protocol.HTTP_2_OVER_TLS;
         balancer = new ForgetfulBalancer(protocol == Protocol.GRPC ? serveGrpc() : serveHttp(tls));
         started.push(balancer);
         settings.put("otel.exporter.otlp.protocol", protocol == Protocol.GRPC ? "grpc" : "http/protobuf");
         settings.put("otel.exporter.otlp.endpoint", (tls ? "https" : "http") + "://127.0.0.1:" + balancer.port());
-        OtlpExport export = new OtlpExport(settings, line -> {});
-        started.push(export);
-        return export;
     }
 
     /** Notes the ids of the findings in a request, and returns whether the backend accepts the request. */
