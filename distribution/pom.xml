@@ -305,6 +305,28 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <!-- Jib writes no entries for directories, and without them only root can read the archive with skopeo. -->
+                        <id>image-directories</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <!-- Ant would regard an existing archive as up to date, because all entries have a fixed time. -->
+                                <move file="target/${archive.plugin}-image.tar" tofile="target/image/jib.tar"/>
+                                <mkdir dir="target/image/blobs/sha256"/>
+                                <touch millis="0">
+                                    <dirset dir="target/image"/>
+                                </touch>
+                                <tar destfile="target/${archive.plugin}-image.tar">
+                                    <tarfileset dir="target/image" includes="blobs/"/>
+                                    <tarfileset src="target/image/jib.tar"/>
+                                </tar>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <id>checksums</id>
                         <phase>package</phase>
                         <goals>
