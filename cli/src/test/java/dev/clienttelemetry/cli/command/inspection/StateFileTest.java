@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("extended")
 class StateFileTest {
     private final List<String> log = new ArrayList<>();
     private final Doctor doctor = new Doctor(RuleSettings.defaults());
@@ -34,15 +33,15 @@ class StateFileTest {
     @TempDir
     private Path directory;
 
-    private Diagnosis examineTheDrill() throws IOException {
-        Path drill = Recordings.write(directory.resolve("drill"), bundled(60).from(230));
-        return Replay.of(drill, doctor, log::add).diagnosis();
+    private Diagnosis examineAnEmptyCluster() {
+        return doctor.examine(new Story().runUntil(ofSeconds(0)).snapshot());
     }
 
     @Test
+    @Tag("extended")
     void aRestartedDoctorWatchesTheGroupsOfItsOpenFindings() throws IOException {
         Path file = directory.resolve("state");
-        examineTheDrill();
+        Replay.of(Recordings.write(directory.resolve("drill"), bundled(60).from(230)), doctor, log::add);
         new StateFile(file, doctor, log::add).close();
         Doctor restarted = new Doctor(RuleSettings.defaults());
 
@@ -57,7 +56,7 @@ class StateFileTest {
     @Test
     void savesOnceAMinute() throws IOException {
         Path file = directory.resolve("state");
-        Diagnosis unchanged = examineTheDrill();
+        Diagnosis unchanged = examineAnEmptyCluster();
         try (StateFile state = new StateFile(file, doctor, log::add)) {
             state.update(unchanged, 1_000_000);
             Files.delete(file);
@@ -110,14 +109,17 @@ class StateFileTest {
     }
 
     @Test
-    void anUnwritableFileIsReportedOnce() throws IOException {
-        Diagnosis diagnosis = examineTheDrill();
+    void anUnwritableFileIsReportedOnceAndFailsUntilItIsWritten() throws IOException {
+        Diagnosis diagnosis = examineAnEmptyCluster();
         try (StateFile state = new StateFile(directory.resolve("missing/state"), doctor, log::add)) {
             state.update(diagnosis, 1_000_000);
             state.update(diagnosis, 2_000_000);
             assertThat(log).singleElement().asString().contains("cannot be written");
+            assertThat(state.isFailing()).isTrue();
 
             Files.createDirectory(directory.resolve("missing"));
+            state.update(diagnosis, 3_000_000);
+            assertThat(state.isFailing()).isFalse();
         }
 
         assertThat(log).hasSize(2).last().asString().contains("can be written again");

@@ -19,6 +19,7 @@ import dev.clienttelemetry.cli.finding.Finding;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import org.apache.kafka.common.GroupType;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +133,19 @@ class LostOffsetsTest {
             assertThat(finding.evidence()).contains("have expired or were deleted");
             assertThat(finding.remedy()).contains("auto.offset.reset", "9000");
         });
+    }
+
+    @Test
+    void theRemedyMatchesTheTypeOfEachGroup() {
+        story.group("billing", steady()).exists(second -> second < 60);
+        story.group("jobs", steady()).type(GroupType.SHARE).exists(second -> second < 60);
+        LostOffsets lost = new LostOffsets();
+
+        lost.update(story.runUntil(ofSeconds(45)).snapshot());
+        lost.update(story.runUntil(ofSeconds(60)).snapshot());
+
+        assertThat(lost.remedy("billing")).contains("according to auto.offset.reset", "kafka-consumer-groups.sh");
+        assertThat(lost.remedy("jobs")).contains("according to share.auto.offset.reset", "kafka-share-groups.sh");
     }
 
     @Test

@@ -167,6 +167,13 @@ class SendErrorsTest {
     }
 
     @Test
+    void brokerZeroIsALeader() {
+        Finding finding = afterLostLeaders("RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9", () -> sampleLeaders(165, 0));
+
+        assertThat(finding.evidence()).doesNotContain("leader");
+    }
+
+    @Test
     void staleMetadataExplainsNothing() {
         Finding finding = afterLostLeaders(
                 "RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9",
