@@ -6,14 +6,13 @@ package dev.clienttelemetry.benchmarks;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.clienttelemetry.convert.ConvertedPush;
-import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
-import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -51,7 +50,7 @@ public class ConversionBenchmark {
 
     private RecordedPush pushes;
     private ClientInstance[] instances;
-    private PushConverter converter;
+    private BiFunction<ClientInstance, byte[], ConvertedPush> converter;
     private DecodeAndEncode usual;
     private long number;
 
@@ -59,7 +58,7 @@ public class ConversionBenchmark {
     @Setup
     public void setUp() {
         pushes = new RecordedPush(payload);
-        converter = Host.converter(new TelemetryMetrics());
+        converter = Host.converter();
         ClientInstances registry = Host.instances();
         instances = new ClientInstance[clients];
         for (int i = 0; i < clients; i++) {
@@ -88,7 +87,7 @@ public class ConversionBenchmark {
         ClientInstance instance = instances[(int) (number % clients)];
         byte[] push = next();
         PushCheck.check(push, push.length);
-        return converter.convert(instance, Host.CLIENT, push, System.nanoTime());
+        return converter.apply(instance, push);
     }
 
     /** The baseline. */

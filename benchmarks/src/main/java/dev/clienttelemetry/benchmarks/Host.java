@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.benchmarks;
 
+import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
@@ -14,6 +16,8 @@ import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.label.Redaction;
 import dev.clienttelemetry.core.name.IncludedMetrics;
+import dev.clienttelemetry.core.otlp.Push;
+import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
@@ -21,6 +25,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Provides what all benchmarks assume about the host: the default settings, and a client as a broker sees it. */
 final class Host {
@@ -54,12 +59,19 @@ final class Host {
     }
 
     /**
-     * Returns a converter whose clock gains two seconds with each push. With the real clock, a benchmark would push so
-     * often that the converter dropped the pushes.
+     * Returns a function that reads and converts checked payloads. Its clock gains two seconds with each push. With the
+     * real clock, a benchmark would push so often that the converter dropped the pushes.
      */
-    static PushConverter converter(TelemetryMetrics metrics) {
+    static BiFunction<ClientInstance, byte[], ConvertedPush> converter() {
         long[] gainedMillis = {0};
         HostClock clock = new HostClock(() -> System.currentTimeMillis() + (gainedMillis[0] += 2000), System::nanoTime);
-        return new PushConverter(SETTINGS, metrics, new Timestamps(clock));
+        TelemetryMetrics metrics = new TelemetryMetrics();
+        ClientPushReader reader = new ClientPushReader(SETTINGS, metrics);
+        PushConverter converter = new PushConverter(SETTINGS, metrics, new Timestamps(clock));
+        return (instance, payload) -> {
+            try (Push push = reader.read(instance, CLIENT, payload)) {
+                return converter.convert(instance, CLIENT, push, System.nanoTime());
+            }
+        };
     }
 }

@@ -4,14 +4,14 @@
  */
 package dev.clienttelemetry.benchmarks;
 
-import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
@@ -99,13 +99,10 @@ public final class Ratios {
 
     private static int steadySize(String payload) {
         RecordedPush pushes = new RecordedPush(payload);
-        PushConverter converter = Host.converter(new TelemetryMetrics());
+        BiFunction<ClientInstance, byte[], ConvertedPush> converter = Host.converter();
         ClientInstance instance = Host.instances().pushed(1, 1, Host.CLIENT, 2000, false);
-        converter.convert(instance, Host.CLIENT, pushes.push(0), System.nanoTime());
-        return converter
-                .convert(instance, Host.CLIENT, pushes.push(1), System.nanoTime())
-                .bytes()
-                .length;
+        converter.apply(instance, pushes.push(0));
+        return converter.apply(instance, pushes.push(1)).bytes().length;
     }
 
     /** Measures the allocation of the calling thread alone. JMH counts all threads, including the worker. */

@@ -46,7 +46,6 @@ public final class PushConverter {
 
     private final ConversionSettings settings;
     private final TelemetryMetrics metrics;
-    private final ClientPushReader reader;
     private final AttributeExclusion exclusion;
     private final DroppedPoints dropped;
     private final DistinctPoints distinct;
@@ -63,18 +62,10 @@ public final class PushConverter {
     public PushConverter(ConversionSettings settings, TelemetryMetrics metrics, Timestamps timestamps) {
         this.settings = settings;
         this.metrics = metrics;
-        this.reader = new ClientPushReader(settings, metrics);
         this.exclusion = new AttributeExclusion(settings.exclusion().attributes());
         this.dropped = new DroppedPoints(metrics);
         this.distinct = new DistinctPoints(dropped);
         this.timestamps = timestamps;
-    }
-
-    /** Reads and converts a checked payload that nothing else needs to read. */
-    public ConvertedPush convert(ClientInstance instance, Client client, byte[] payload, long receivedNanos) {
-        try (Push push = reader.read(instance, client, payload)) {
-            return convert(instance, client, push, receivedNanos);
-        }
     }
 
     /**

@@ -55,7 +55,7 @@ final class ConverterFixture {
     long clockErrorNanos;
 
     private Timestamps timestamps;
-    private PushConverter converter;
+    private PayloadConverter converter;
     private ConvertedPush previous;
     private byte[] previousBytes;
 
@@ -67,9 +67,9 @@ final class ConverterFixture {
         nanos = now;
     }
 
-    PushConverter converter() {
+    PayloadConverter converter() {
         if (converter == null) {
-            converter = new PushConverter(
+            converter = new PayloadConverter(
                     new ConversionSettings(
                             labels,
                             Map.of(),

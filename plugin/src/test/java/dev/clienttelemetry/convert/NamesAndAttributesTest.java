@@ -276,7 +276,7 @@ class NamesAndAttributesTest {
     /** Converts the first push of a new client instance, and requires that a strict backend accepts the result. */
     private MetricsData convert(byte[] payload) {
         Client client = Client.of(clientId, "test", "1.0");
-        PushConverter converter = new PushConverter(
+        PayloadConverter converter = new PayloadConverter(
                 new ClientTelemetryConfig(settings).conversion("1", "cluster", Temporality.CUMULATIVE),
                 metrics,
                 ConverterFixture.timestamps(() -> NOW, () -> NOW));

@@ -221,7 +221,7 @@ class PushConverterPropertyTest {
         private final TelemetryMetrics metrics = new TelemetryMetrics();
         private final ClientInstances instances = Unrestricted.instances(this::nanos);
         private final StrictBackend backend;
-        private final PushConverter converter;
+        private final PayloadConverter converter;
         private final ReferenceConversion reference;
         private final long[] certainDrops = new long[PointDropReason.values().length];
         private final long[] possibleDrops = new long[PointDropReason.values().length];
@@ -234,7 +234,7 @@ class PushConverterPropertyTest {
         Scene(ConversionSettings settings) {
             this.settings = settings;
             this.converter =
-                    new PushConverter(settings, metrics, ConverterFixture.timestamps(this::nanos, this::nanos));
+                    new PayloadConverter(settings, metrics, ConverterFixture.timestamps(this::nanos, this::nanos));
             this.reference = new ReferenceConversion(settings, nanos);
             this.backend = new StrictBackend(settings.temporality() != Temporality.CUMULATIVE);
         }

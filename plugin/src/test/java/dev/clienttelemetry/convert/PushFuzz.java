@@ -61,7 +61,7 @@ public final class PushFuzz {
 
     private static void convert(byte[] bytes, Temporality temporality, Exclusion exclusion) {
         long[] clock = {NOW};
-        PushConverter converter = new PushConverter(
+        PayloadConverter converter = new PayloadConverter(
                 new ConversionSettings(
                         EnumSet.allOf(Label.class),
                         Map.of(),

@@ -39,7 +39,7 @@ class RealPushesTest {
             "PLAIN",
             "PLAINTEXT");
     private final ClientInstance instance = Unrestricted.instances(() -> 0).pushed(1, 2, client, 0, false);
-    private final PushConverter converter = new PushConverter(
+    private final PayloadConverter converter = new PayloadConverter(
             new ConversionSettings(
                     EnumSet.range(Label.CLIENT_INSTANCE_ID, Label.BROKER_ID),
                     Map.of(),

@@ -47,7 +47,7 @@ public final class SequenceFuzz {
      */
     private final ClientInstances instances = Unrestricted.instances(() -> 0);
 
-    private final PushConverter converter = new PushConverter(
+    private final PayloadConverter converter = new PayloadConverter(
             new ConversionSettings(
                     EnumSet.of(Label.CLIENT_ID),
                     Map.of(),
