@@ -21,7 +21,6 @@ import org.xerial.snappy.Snappy;
  * Decompresses a push up to a limit, for the gateway and for Kafka 3.7. It calls the libraries of kafka-clients directly,
  * because Kafka's own classes move between releases, and its snappy stream allocates any size that a chunk declares.
  */
-@SuppressWarnings("ImmutableEnumChecker")
 public enum Codec {
     /** RFC 1952. */
     GZIP("1f8b"),

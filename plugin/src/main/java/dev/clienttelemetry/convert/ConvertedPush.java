@@ -11,5 +11,4 @@ package dev.clienttelemetry.convert;
  * @param bytes the fields; empty if no point of the push is left
  * @param points the number of data points in the bytes
  */
-@SuppressWarnings("ArrayRecordComponent")
 public record ConvertedPush(byte[] bytes, int points) {}

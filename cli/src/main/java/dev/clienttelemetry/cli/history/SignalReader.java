@@ -61,7 +61,6 @@ final class SignalReader {
     private boolean classifiesAllNames;
     private int kinds;
 
-    @SuppressWarnings("ArrayRecordComponent")
     private record Name(
             byte[] utf8,
             int kindBit,

@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId the broker that wrote the record; -1 if it is unknown
  * @param value OTLP {@code MetricsData}, not checked and not copied; empty at the end of an instance
  */
-@SuppressWarnings("ArrayRecordComponent")
 public record TelemetryRecord(
         String key,
         long receivedMs,

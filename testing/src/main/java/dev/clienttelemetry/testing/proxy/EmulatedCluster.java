@@ -24,7 +24,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * The API versions of clusters that tests cannot run, for an {@link ApiVersionsProxy}. They follow public reports, some of which
  * are years old, and cover the APIs that the command line calls.
  */
-@SuppressWarnings("ImmutableEnumChecker") // The maps are unmodifiable.
 public enum EmulatedCluster {
     /** Azure Event Hubs. */
     EVENT_HUBS(

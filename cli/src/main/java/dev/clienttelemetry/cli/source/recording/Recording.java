@@ -71,7 +71,6 @@ public final class Recording implements AutoCloseable {
      * @param windowMs the length of the model's history
      * @param state the doctor's saved state when the recording started; empty if it had none
      */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Start(long windowMs, byte[] state) {}
 
     /** Records that a snapshot was taken after the preceding observations. */

@@ -77,7 +77,7 @@ public final class ApplicationPage {
                 .total("Instances", Html.number(row.instances() + row.membersNotPushing()))
                 .totals(application.load())
                 .add(new FindingList(evaluation, location).render(findings))
-                .add(Charts.lastHour(evaluation, application, findings))
+                .add(Charts.lastHour(application, findings))
                 .add(partitions(evaluation, application, findings).render(location))
                 .add(LimitCharts.of(evaluation, application))
                 .add(new FlowPicture(evaluation, location).of(application.id()))

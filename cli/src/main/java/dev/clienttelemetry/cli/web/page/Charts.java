@@ -13,7 +13,6 @@ import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.web.html.Html;
-import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -46,7 +45,7 @@ final class Charts {
 
     private Charts() {}
 
-    static @Nullable Element lastHour(Evaluation evaluation, Application application, List<Finding> findings) {
+    static @Nullable Element lastHour(Application application, List<Finding> findings) {
         List<Load> history = Stream.concat(
                         application.history().stream()
                                 .filter(load ->
