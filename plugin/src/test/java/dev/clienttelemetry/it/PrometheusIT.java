@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -95,6 +96,9 @@ class PrometheusIT {
                                 .values())
                         .hasSize(1);
             });
+            String produceRate = Recipe.read(Path.of("../README.md"), "produce-rate");
+            await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(prometheus.query(produceRate))
+                    .containsKey(Map.of("client_application", "shop", "topic", "orders")));
             String percentile = documentedPercentileQuery();
             await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(
                             prometheus.query(percentile + " >= 0").values())
