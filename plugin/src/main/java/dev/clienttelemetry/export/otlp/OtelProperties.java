@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.config.ConfigTransformer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -206,6 +207,13 @@ public final class OtelProperties {
             T value = parser.apply(setting);
             if (!setting.origin().equals(SERVER)) {
                 LOG.info("Using {}. To override it, set it in {}; an empty value also overrides it", setting, SERVER);
+                if (ConfigTransformer.DEFAULT_PATTERN.matcher(setting.value()).find()) {
+                    LOG.warn(
+                            "{} contains a placeholder of the form ${provider:...}, which is used as literal text."
+                                    + " Kafka resolves placeholders only in {}",
+                            setting,
+                            SERVER);
+                }
             }
             return Optional.of(value);
         } catch (RuntimeException mayQuoteSecrets) {

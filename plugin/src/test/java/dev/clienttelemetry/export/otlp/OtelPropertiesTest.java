@@ -40,6 +40,23 @@ class OtelPropertiesTest {
     }
 
     @Test
+    void aPlaceholderInAVariableIsAWarningOnlyIfThePluginUsesIt() {
+        Map<String, String> env =
+                Map.of("OTEL_EXPORTER_OTLP_HEADERS", "a=${env:s3cret}", "OTEL_SERVICE_NAME", "${env:NAME}");
+
+        parse(Map.of("otel.exporter.otlp.headers", "a=b"), Map.of(), env);
+        assertThat(log.lines("placeholder")).isEmpty();
+
+        parse(Map.of(), Map.of(), env);
+        assertThat(log.lines("placeholder"))
+                .singleElement()
+                .asString()
+                .startsWith("WARN")
+                .contains("OTEL_EXPORTER_OTLP_HEADERS")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
     void serverPropertiesWinOverSystemPropertiesOverEnvironmentVariables() {
         Map<String, String> env = Map.of("OTEL_EXPORTER_OTLP_ENDPOINT", "http://env");
         Map<String, String> system = Map.of(GENERAL, "http://system");
