@@ -105,6 +105,7 @@ final class RenewedExporters {
         private final Consumer<E> shutdown;
         private final ReloadedFiles<E> files;
         private final long maxWaitMs;
+        private final SdkLog log;
         private volatile E exporter;
 
         Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, ExporterFiles tls, long maxWaitMs, SdkLog log) {
@@ -112,6 +113,7 @@ final class RenewedExporters {
             this.exporter = first;
             this.shutdown = shutdown;
             this.maxWaitMs = maxWaitMs;
+            this.log = log;
             this.files = new ReloadedFiles<>(
                     tls.paths(),
                     contents -> {
@@ -129,9 +131,11 @@ final class RenewedExporters {
         CompletableResultCode send(Function<E, CompletableResultCode> request) {
             CompletableResultCode result = request.apply(renewed()).join(maxWaitMs, TimeUnit.MILLISECONDS);
             if (!result.isDone()) {
+                IOException failure =
+                        new IOException("the request was still open after its timeout", new TimeoutException());
+                log.warn("An export has failed, and the next one opens a new connection", failure);
                 // The SDK would wait for an unfinished result before it exports again.
-                result = CompletableResultCode.ofExceptionalFailure(
-                        new IOException("The request has not ended", new TimeoutException()));
+                result = CompletableResultCode.ofExceptionalFailure(failure);
             }
             if (isUnanswered(result)) {
                 files.expire();

@@ -150,7 +150,8 @@ class DeadConnectionTest {
     void metricsThatExceedTheSocketBuffersFailAndTheNextExportSucceeds() throws Exception {
         serve(Protocol.GRPC);
         ConfigProperties config = DefaultConfigProperties.createFromMap(settings);
-        SdkLog log = new SdkLog(line -> {});
+        List<String> lines = new CopyOnWriteArrayList<>();
+        SdkLog log = new SdkLog(lines::add);
         started.push(log::close);
         MetricExporter exporter =
                 RenewedExporters.metrics(new OtlpMetricExporterProvider().createExporter(config), config, log);
@@ -162,6 +163,7 @@ class DeadConnectionTest {
 
         assertThat(blocked.isDone()).isTrue();
         assertThat(blocked.isSuccess()).isFalse();
+        assertThat(lines).anyMatch(line -> line.contains("timeout"));
         assertThat(exporter.export(gauge("after")).isSuccess()).isTrue();
     }
 
