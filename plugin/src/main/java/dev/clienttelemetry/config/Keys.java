@@ -361,7 +361,8 @@ final class Keys {
                     BOOLEAN,
                     false,
                     MEDIUM,
-                    "Whether to delete subscriptions that the provider does not supply.")
+                    "Whether to delete every subscription that the provider does not supply. Otherwise, the plugin deletes"
+                            + " only those that the provider has supplied since the broker started.")
             .define(
                     SUBSCRIPTIONS_REFRESH_MS,
                     INT,

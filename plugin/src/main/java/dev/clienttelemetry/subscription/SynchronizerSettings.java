@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param provider a name in {@code config.providers}; null for a {@link ClientMetricsConfigProvider} with its defaults
  * @param path the path handed to that provider
- * @param prune whether subscriptions that are not supplied are deleted
+ * @param prune whether subscriptions that the source has never supplied are deleted too
  * @param refreshMs the longest time between comparisons with the cluster, and the time between reads of a source
  *     without a TTL, in milliseconds
  * @param included the metrics that the broker exports, against which the subscriptions are reviewed

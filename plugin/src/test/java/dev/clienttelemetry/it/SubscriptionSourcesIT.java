@@ -14,7 +14,9 @@ import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,6 +93,45 @@ class SubscriptionSourcesIT {
                         .doesNotContain("org.apache.kafka.producer.record.");
             }
             assertThatARemoteCallerCannotReadOtherFiles(broker, admin);
+        }
+    }
+
+    /** The pushes of the other producer show that enough intervals have passed. */
+    @Test
+    void aClientStopsPushingAfterItsSubscriptionHasLeftTheFile() throws Exception {
+        String sent = "org.apache.kafka.producer.topic.record.send.total";
+        String subscription = "  - {name: %1$s, metrics: [" + sent + "], interval: 1s, match: {client_id: %1$s}}\n";
+        String remaining = "subscriptions:\n" + subscription.formatted("kept");
+        Path file = Files.writeString(dir.resolve("s.yaml"), remaining + subscription.formatted("removed"));
+        try (BrokerWithPlugin broker = builder(KafkaDistribution.DEFAULT_VERSION, OURS, file)
+                .property("config.providers.telemetry.param.poll.ms", "500")
+                .start()) {
+            await().atMost(SOON).until(() -> isSubscribed(broker, "kept") && isSubscribed(broker, "removed"));
+            try (KafkaProducer<String, String> kept = broker.producer("kept");
+                    KafkaProducer<String, String> removed = broker.producer("removed")) {
+                removed.send(new ProducerRecord<>("before", "x")).get();
+                Uuid removedId = removed.clientInstanceId(SOON);
+                broker.awaitPoint(removedId, sent);
+
+                Files.writeString(file, remaining);
+
+                await().atMost(SOON).until(() -> !isSubscribed(broker, "removed"));
+                removed.send(new ProducerRecord<>("after", "x")).get();
+                kept.send(new ProducerRecord<>("after", "x")).get();
+                Uuid keptId = kept.clientInstanceId(SOON);
+                for (int push = 0; push < 4; push++) {
+                    broker.awaitNextPush(keptId);
+                }
+                assertThat(broker.points(removedId))
+                        .extracting(point -> point.attributes().get("topic"))
+                        .containsOnly("before");
+            }
+        }
+    }
+
+    private static boolean isSubscribed(BrokerWithPlugin broker, String clientId) throws IOException {
+        try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), clientId)) {
+            return !client.subscribe().requestedMetrics().isEmpty();
         }
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Reads subscriptions from a YAML file or a directory of YAML files. A directory's files are those that end in
  * {@code .yaml} or {@code .yml} and do not start with a dot, and together they form one set.
  *
- * <p>A properties file is reported as an error, because ignoring it would let {@code prune} delete its subscriptions.
+ * <p>A properties file is reported as an error, because ignoring it could delete its subscriptions from the cluster.
  */
 public final class SubscriptionFiles {
     /** The maximum size of a file in bytes. */
@@ -120,8 +120,7 @@ public final class SubscriptionFiles {
             errors.add(new SourceError(path, "an unreadable file (" + e + ")", "a readable YAML file"));
         }
         if (files.isEmpty() && errors.isEmpty()) {
-            // This is usually a wrong mount. Treating it as "no subscriptions" would let prune delete all of the
-            // cluster's subscriptions.
+            // This is usually a wrong mount. Treating it as "no subscriptions" would delete them from the cluster.
             errors.add(new SourceError(
                     path,
                     "no .yaml or .yml file in the directory",
@@ -153,8 +152,8 @@ public final class SubscriptionFiles {
     }
 
     /**
-     * Returns why a file cannot be read, or null if it can. A bad entry in a directory is never skipped, because prune
-     * would then delete its subscriptions.
+     * Returns why a file cannot be read, or null if it can. A bad entry in a directory is never skipped, because its
+     * subscriptions would then be deleted.
      */
     private static @Nullable SourceError error(Path file, AllowedPaths allowed) {
         if (file.toString().endsWith(PROPERTIES)) {
