@@ -12,6 +12,7 @@ import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
 import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
 import dev.clienttelemetry.core.client.Release;
 import dev.clienttelemetry.core.client.Software;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -153,6 +154,28 @@ class RecommendedSubscriptionsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "apache-kafka-java, 4.4.0, true",
+        "librdkafka, 2.14.1, true",
+        "confluent-kafka-python, 2.14.0-rdkafka-2.14.1, true",
+        "kgo, v1.21.3, true",
+        "apache-kafka-java, 3.8.0, false",
+        "librdkafka, 2.5.0, false"
+    })
+    void theGuidesSelectorForAFewApplicationsOnlyNarrowsTheFile(String software, String version, boolean safe)
+            throws Exception {
+        String selector = Recipe.read("installation.md", "few-applications");
+        String text = Files.readString(FILE).replace("\n    match:\n", "\n    match:\n" + selector);
+
+        SubscriptionSet narrowed = parsed(text);
+
+        assertThat(SubscriptionReview.of(narrowed, 10_000)).isEmpty();
+        assertThat(!requested(narrowed, "billing-1", software, version).isEmpty())
+                .isEqualTo(safe);
+        assertThat(requested(narrowed, "catalog-1", software, version)).isEmpty();
+    }
+
     private static void assertOmittedIfHarmed(SubscriptionSet set, Software software) {
         assertThat(requested(set, software.name(), software.version()).isEmpty())
                 .as("%s is omitted", software)
@@ -171,7 +194,10 @@ class RecommendedSubscriptionsTest {
     }
 
     private SubscriptionSet optedIn(String file) throws Exception {
-        String text = file.replaceAll("(?m)^  #(- |  )", "  $1");
+        return parsed(file.replaceAll("(?m)^  #(- |  )", "  $1"));
+    }
+
+    private SubscriptionSet parsed(String text) throws Exception {
         return SubscriptionFiles.read(Files.writeString(directory.resolve("all.yaml"), text), unterminated -> {});
     }
 
@@ -180,7 +206,11 @@ class RecommendedSubscriptionsTest {
     }
 
     private static List<String> requested(SubscriptionSet set, String software, String version) {
-        Client client = new Client("id", software, version, "127.0.0.1", "1", "User:a", "PLAINTEXT", "PLAINTEXT");
+        return requested(set, "id", software, version);
+    }
+
+    private static List<String> requested(SubscriptionSet set, String clientId, String software, String version) {
+        Client client = new Client(clientId, software, version, "127.0.0.1", "1", "User:a", "PLAINTEXT", "PLAINTEXT");
         return set.compile(Uuid.randomUuid(), client).metrics();
     }
 
