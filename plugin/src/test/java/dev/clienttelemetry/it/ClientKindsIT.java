@@ -7,6 +7,7 @@ package dev.clienttelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.testing.client.Kcat;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
@@ -189,24 +190,14 @@ class ClientKindsIT {
         }
     }
 
-    /** This test needs kcat, whose path is taken from an environment variable. See CONTRIBUTING.md. */
     @Test
-    @EnabledIfEnvironmentVariable(named = "KCAT", matches = ".+")
+    @EnabledIfEnvironmentVariable(named = Kcat.VARIABLE, matches = ".+")
     void librdkafka(@TempDir Path directory) throws Exception {
         // librdkafka cuts the name of its scope inside the last of these characters.
         String clientId = "訂".repeat(43);
         // The encoding of a command's arguments depends on the locale.
         Path settings = Files.writeString(directory.resolve("kcat.conf"), "client.id=" + clientId + "\n");
-        Process kcat = new ProcessBuilder(
-                        System.getenv("KCAT"),
-                        "-P",
-                        "-b",
-                        broker.cluster().bootstrapServers(),
-                        "-t",
-                        "librdkafka",
-                        "-F",
-                        settings.toString())
-                .redirectErrorStream(true)
+        Process kcat = Kcat.producer(broker.cluster().bootstrapServers(), "librdkafka", "-F", settings.toString())
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try (OutputStream records = kcat.getOutputStream()) {

@@ -13,6 +13,7 @@ import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.live.ClusterSource;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.client.Kcat;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** Follows the failed sends of librdkafka through Kafka's meters and the plugin to OTLP and to the command line's model. */
 @Tag("extended")
-@EnabledIfEnvironmentVariable(named = "KCAT", matches = ".+")
+@EnabledIfEnvironmentVariable(named = Kcat.VARIABLE, matches = ".+")
 class RejectedWritesIT {
     private static final List<String> VERSIONS = List.of("3.7.2", KafkaDistribution.DEFAULT_VERSION);
 
@@ -75,9 +76,11 @@ class RejectedWritesIT {
                     admin.describeAcls(AclBindingFilter.ANY).values().get().size() == 2);
             await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> !totals(reader).isEmpty());
 
-            for (NewTopic topic : topics) {
-                sendThreeRecords(broker, topic.name());
-            }
+            sendThreeRecords(broker, "small.v1", "Broker: Message size too large");
+            sendThreeRecords(broker, "keyed.v1", "Broker: Broker failed to validate record");
+            sendThreeRecords(broker, "read-only", "Broker: Topic authorization failed");
+            sendThreeRecords(broker, "hidden", "Broker: Topic authorization failed");
+            sendThreeRecords(broker, "healthy", "");
 
             await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
                 Map<Rejection, Double> totals = totals(reader);
@@ -112,17 +115,17 @@ class RejectedWritesIT {
                 new AccessControlEntry(principal, "*", AclOperation.READ, AclPermissionType.ALLOW));
     }
 
-    private static void sendThreeRecords(BrokerWithPlugin broker, String topic) throws Exception {
+    /** Expects kcat to print the error for each record, or to succeed if the error is empty. */
+    private static void sendThreeRecords(BrokerWithPlugin broker, String topic, String error) throws Exception {
         for (int i = 0; i < 3; i++) {
-            Process kcat = new ProcessBuilder(
-                            System.getenv("KCAT"), "-P", "-b", broker.cluster().bootstrapServers(), "-t", topic)
-                    .redirectErrorStream(true)
-                    .start();
+            Process kcat =
+                    Kcat.producer(broker.cluster().bootstrapServers(), topic).start();
             try (OutputStream in = kcat.getOutputStream()) {
                 in.write("x".repeat(200).getBytes(StandardCharsets.UTF_8));
             }
             String output = new String(kcat.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(kcat.waitFor() == 0).as(output).isEqualTo(topic.equals("healthy"));
+            assertThat(output).as(topic).contains(error);
+            assertThat(kcat.waitFor() == 0).as(output).isEqualTo(error.isEmpty());
         }
     }
 }
