@@ -27,6 +27,7 @@ final class ComposeFile {
 
     private static final Pattern ADDRESS = Pattern.compile("([\\w.]+):(\\d{4,5})\\b");
     private static final Pattern PORT_OPTION = Pattern.compile("--port=(\\d+)");
+    private static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1", "0.0.0.0");
 
     private final JsonNode services;
     private final Map<String, Integer> ports = new HashMap<>();
@@ -75,7 +76,7 @@ final class ComposeFile {
     String translate(String service, String text) {
         String local = ADDRESS.matcher(text).replaceAll(address -> {
             String host = address.group(1);
-            assertThat(services.has(host) || host.equals("localhost") || host.equals("0.0.0.0"))
+            assertThat(services.has(host) || LOCAL_HOSTS.contains(host))
                     .as("%s can resolve %s", service, host)
                     .isTrue();
             return "127.0.0.1:" + port(address.group(2));
