@@ -36,6 +36,9 @@
             <excludes>
                 <exclude>target/**</exclude>
                 <exclude>*/target/**</exclude>
+                <!-- The release plugin's files, such as pom.xml.releaseBackup. -->
+                <exclude>**/pom*.xml.*</exclude>
+                <exclude>**/release.properties</exclude>
                 <!-- The next file set adds the scripts. -->
                 <exclude>cli/src/main/dist/bin/*</exclude>
                 <exclude>examples/gateway/run.sh</exclude>
