@@ -13,6 +13,8 @@ updates:
         update-types: ["version-update:semver-major"]
       # This must match the version that Strimzi's classes use.
       - dependency-name: "io.fabric8:*"
+      # This must match Kafka's version, because it decides which match selectors are accepted.
+      - dependency-name: com.google.re2j:re2j
       # Later versions do not run on JDK 17.
       - dependency-name: "com.google.errorprone:*"
       - dependency-name: io.strimzi:api
