@@ -65,6 +65,23 @@ class ApplicationMetricsTest {
     }
 
     @Test
+    void seriesThatTheStateBudgetRejectsDoNotCountTowardsTheSeriesLimit() {
+        fixture.maxBytes = 64 << 10;
+        fixture.maxSeries = 1000;
+        ClientInstance flooding = fixture.instance("app");
+
+        // A push tries no further series after its first rejection, so each series needs its own push.
+        for (int i = 1; i <= fixture.maxSeries; i++) {
+            fixture.push(flooding, new TestPush(i).gauge("g", 1, "topic", "t" + i));
+        }
+
+        assertThat(fixture.metrics.applicationPointsDropped().total(ApplicationDropReason.STATE_FULL))
+                .isPositive();
+        assertThat(fixture.metrics.applicationPointsDropped().total(ApplicationDropReason.SERIES_LIMIT))
+                .isZero();
+    }
+
+    @Test
     void consumerMetricsWithAndWithoutATopicAreCountedOnce() {
         fixture.push(fixture.instance("app"), TestPush.recorded("java-4.4.0-consumer-1"));
         fixture.endInterval();
