@@ -177,6 +177,23 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
+    void aRetryAfterIsCappedAtTheMaximumAgeOfABatch() {
+        exporter = exporter(100, 8, 60_000);
+        push("a1");
+        stepAfter(LINGER_MS);
+        requests.next().retryAfter(TimeUnit.HOURS.toNanos(1));
+        exporter.step();
+        stepAfter(30_000);
+        push("b1");
+
+        stepAfter(29_999);
+        assertThat(requests.sent).containsExactly("a1");
+
+        stepAfter(1);
+        assertThat(requests.sent).containsExactly("a1", "b1");
+    }
+
+    @Test
     void throttlingIsLoggedIfTheBackendIsReachable() {
         push("a1");
         stepAfter(LINGER_MS);
