@@ -149,6 +149,13 @@ final class CallTrace extends EventListener {
         if (cause != null) {
             return ExportResult.of(outcome, ErrorTypes.of(failure), cause);
         }
+        if (isOpeningTunnel()) {
+            return ExportResult.of(
+                    outcome,
+                    ExportResult.CONNECTION_CLOSED,
+                    "the proxy did not connect to the endpoint: " + reason
+                            + "; check the proxy, or add the endpoint's host to the JVM's http.nonProxyHosts");
+        }
         // With TLS 1.3, a client learns only after its handshake that its certificate was rejected.
         String speaks = "the endpoint speaks " + settings.protocol().description();
         return ExportResult.of(
@@ -179,10 +186,14 @@ final class CallTrace extends EventListener {
             return "TLS handshake failed: " + reason + CHECK_CLIENT_CERTIFICATE + "the endpoint speaks TLS";
         }
         boolean tls = settings.url().isHttps();
-        if (!newConnection || stage == Stage.READING || (tls && stage == Stage.CONNECTING)) {
+        if (!newConnection || stage == Stage.READING || (tls && stage == Stage.CONNECTING && !isOpeningTunnel())) {
             return "the connection broke: " + reason;
         }
         return null;
+    }
+
+    private boolean isOpeningTunnel() {
+        return stage == Stage.CONNECTING && proxy.type() != Proxy.Type.DIRECT;
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

@@ -165,9 +165,11 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
         }
     }
 
-    @Test
-    void aRejectionByAProxyNamesTheProxy() throws IOException {
-        for (String status : List.of("407 Who", "403 No", "502 Gone")) {
+    /** Only HTTP without TLS passes a proxy without a tunnel. */
+    @ParameterizedTest
+    @CsvSource({"GRPC, http, true", "GRPC, https, true", "HTTP_PROTOBUF, https, true", "HTTP_PROTOBUF, http, false"})
+    void aRejectionByAProxyNamesTheProxy(OtlpProtocol protocol, String scheme, boolean tunnel) throws IOException {
+        for (String status : List.of("407 Who", "403 No", "502 Gone", "503 Busy")) {
             try (RawServer refusing = new RawServer(socket -> {
                 while (readHead(socket)) {
                     socket.getOutputStream()
@@ -176,17 +178,33 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
                 }
             })) {
                 int port = refusing.endpoint().getPort();
-                String proxy = "the proxy 127.0.0.1:" + port + " (set in the JVM)";
-                for (String scheme : List.of("http", "https")) {
-                    ExportResult answer =
-                            throughProxy(port, OtlpProtocol.HTTP_PROTOBUF, scheme + "://collector.invalid:4318");
 
-                    assertThat(answer.detail())
-                            .contains(proxy)
-                            .containsAnyOf(status.substring(0, 3), "authenticate")
-                            .doesNotContain("otel.exporter.otlp.client.certificate");
+                ExportResult answer = throughProxy(port, protocol, scheme + "://collector.invalid:4318");
+
+                assertThat(answer.detail())
+                        .contains("the proxy 127.0.0.1:" + port + " (set in the JVM)")
+                        .containsAnyOf(status.substring(0, 3), "authenticate")
+                        .doesNotContain("otel.exporter.otlp.client.certificate", "the endpoint speaks");
+                if (tunnel) {
+                    assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
+                    assertThat(answer.detail()).contains("http.nonProxyHosts");
                 }
             }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(OtlpProtocol.class)
+    void aHostInNonProxyHostsBypassesTheProxy(OtlpProtocol protocol) {
+        System.setProperty("http.nonProxyHosts", "collector.invalid");
+        try {
+            for (String scheme : List.of("http", "https")) {
+                assertThat(throughProxy(1, protocol, scheme + "://collector.invalid:4317")
+                                .detail())
+                        .isEqualTo("unknown host");
+            }
+        } finally {
+            System.clearProperty("http.nonProxyHosts");
         }
     }
 
