@@ -159,7 +159,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
             SubscriptionFiles.unterminated(files).ifPresent(file -> warnIncomplete(path));
             return values;
         } catch (InvalidSourceException e) {
-            throw unreadable(path, firstLine(e, Path.of(path)));
+            throw unreadable(path, firstLine(e, Path.of(path).toAbsolutePath()));
         } catch (RuntimeException mayQuoteContent) {
             throw unreadable(path, 0);
         }
@@ -182,17 +182,17 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
 
     /** Reads the bytes of the files at a path that the operator has configured. The exception may name any file. */
     Map<Path, ByteBuffer> files(String path) throws InvalidSourceException {
-        // Do not resolve symbolic links here, because the links of a mounted ConfigMap point elsewhere after each
-        // change.
-        Path file = Path.of(path);
+        // An absolute path lets the errors say where a relative one leads. Do not resolve symbolic links here, because
+        // the links of a mounted ConfigMap point elsewhere after each change.
+        Path file = Path.of(path).toAbsolutePath();
         if (!allowedPaths.contain(file)) {
-            throw new InvalidSourceException(forbidden(path));
+            throw new InvalidSourceException(forbidden(file.toString()));
         }
         return SubscriptionFiles.bytes(file, allowedPaths);
     }
 
     private static String forbidden(String path) {
-        return "The path " + Quoted.text(path) + " is not within allowed.paths or does not exist.";
+        return "The path " + Quoted.line(path) + " is not within allowed.paths or does not exist.";
     }
 
     static void warnIncomplete(String path) {

@@ -131,6 +131,20 @@ class ClientMetricsConfigProviderTest {
         assertRevealsOnly(dir, "");
     }
 
+    @Test
+    void onlyTheOperatorLearnsWhereARelativePathLeads() throws Exception {
+        Path missing = Path.of("missing.yaml");
+        assertRevealsOnly(missing, "");
+        assertRevealsOnly(Path.of("").toAbsolutePath().relativize(write("a: *s3cr3t\n")), ":1");
+
+        for (Map<String, String> parameters :
+                List.of(Map.<String, String>of(), Map.of("allowed.paths", dir.toString()))) {
+            provider.configure(parameters);
+            assertThatThrownBy(() -> provider.files(missing.toString()))
+                    .hasMessageContaining(missing.toAbsolutePath().toString());
+        }
+    }
+
     private void assertRevealsOnly(Path path, String line) {
         provider.configure(Map.of());
         try (CapturedLog log = new CapturedLog()) {
