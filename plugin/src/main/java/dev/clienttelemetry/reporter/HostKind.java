@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.connection.ConfigText;
 import java.util.Map;
 
 /** The kind of process that configures a reporter. Clients push metrics only to brokers and the gateway. */
@@ -26,25 +27,16 @@ enum HostKind {
      *     but brokers do not
      */
     static HostKind of(Map<String, ?> configs) {
-        String roles = text(configs, "process.roles");
+        String roles = ConfigText.of(configs.get("process.roles"));
         if (roles.contains("controller") && !roles.contains("broker")) {
             return CONTROLLER;
         }
         if (!roles.isEmpty()) {
             return BROKER;
         }
-        if (!text(configs, "zookeeper.connect").isEmpty()) {
+        if (!ConfigText.of(configs.get("zookeeper.connect")).isEmpty()) {
             return ZOOKEEPER_BROKER;
         }
         return configs.containsKey("client.id") ? CLIENT : BROKER;
-    }
-
-    /**
-     * Returns a value as text. It is a String at broker startup, but has its parsed type if the reporter is added
-     * dynamically.
-     */
-    private static String text(Map<String, ?> configs, String key) {
-        Object value = configs.get(key);
-        return value == null ? "" : value.toString().trim();
     }
 }

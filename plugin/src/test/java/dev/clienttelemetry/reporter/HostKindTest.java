@@ -44,6 +44,9 @@ class HostKindTest {
         assertThat(HostKind.of(Map.of("zookeeper.connect", "zk:2181"))).isEqualTo(HostKind.ZOOKEEPER_BROKER);
         assertThat(HostKind.of(Map.of("process.roles", " ", "zookeeper.connect", "zk:2181")))
                 .isEqualTo(HostKind.ZOOKEEPER_BROKER);
+        assertThat(HostKind.of(Map.of("process.roles", List.of(), "zookeeper.connect", "zk:2181")))
+                .as("the parsed values that a dynamically added reporter gets")
+                .isEqualTo(HostKind.ZOOKEEPER_BROKER);
         assertThat(HostKind.of(Map.of("process.roles", "broker", "zookeeper.connect", "zk:2181")))
                 .as("a KRaft node during the migration from ZooKeeper")
                 .isEqualTo(HostKind.BROKER);
