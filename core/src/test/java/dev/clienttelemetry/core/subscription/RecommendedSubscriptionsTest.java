@@ -171,7 +171,7 @@ class RecommendedSubscriptionsTest {
         SubscriptionSet narrowed = parsed(text);
 
         assertThat(SubscriptionReview.of(narrowed, 10_000)).isEmpty();
-        assertThat(!requested(narrowed, "billing-1", software, version).isEmpty())
+        assertThat(!requested(narrowed, "consumer-billing-1", software, version).isEmpty())
                 .isEqualTo(safe);
         assertThat(requested(narrowed, "catalog-1", software, version)).isEmpty();
     }
