@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
@@ -45,6 +46,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -230,8 +232,10 @@ class DrillIT {
     }
 
     private static List<Finding> examineRestarts(Drill drill, RealFleet fleet) throws Exception {
+        AtomicBoolean brokerIsBack = new AtomicBoolean();
         FutureTask<Void> restarts = new FutureTask<>(() -> {
             drill.cluster().node(Drill.RESTARTED_BROKER).restart();
+            brokerIsBack.set(true);
             startInTurn(drill, fleet);
             return null;
         });
@@ -240,7 +244,7 @@ class DrillIT {
         boolean last;
         do {
             last = restarts.isDone();
-            List<Finding> findings = runDoctor(drill, "60s");
+            List<Finding> findings = runDoctor(drill, "60s", /* duringRestart= */ !brokerIsBack.get());
             TERMINAL.println("Healthy fleet: "
                     + findings.stream()
                             .map(finding -> finding.severity() + " " + finding.rule())
@@ -293,11 +297,23 @@ class DrillIT {
     }
 
     private static List<Finding> runDoctor(Drill drill, String sampling) throws IOException {
+        return runDoctor(drill, sampling, /* duringRestart= */ false);
+    }
+
+    /** While a broker restarts, a read can fail. The doctor must then say so, and exit with 3 unless it has an alarm. */
+    private static List<Finding> runDoctor(Drill drill, String sampling, boolean duringRestart) throws IOException {
         JavaProcess doctor = drill.command("doctor", "--format", "json", "--for", sampling);
         System.out.println(doctor.out());
-        assertThat(doctor.exitCode()).as(doctor.err()).isIn(0, 1);
-        List<Finding> parsed = LiveConsole.findings(Json.mapper().readTree(doctor.out()));
-        assertThat(doctor.exitCode()).isEqualTo(parsed.stream().anyMatch(Score::isAlarm) ? 1 : 0);
+        assertThat(doctor.exitCode()).as(doctor.err()).isIn(0, 1, 3);
+        JsonNode report = Json.mapper().readTree(doctor.out());
+        List<Finding> parsed = LiveConsole.findings(report);
+        boolean alarm = parsed.stream().anyMatch(Score::isAlarm);
+        if (duringRestart && !alarm && doctor.exitCode() == 3) {
+            TERMINAL.println("Not checked during the broker's restart: " + report.path("not_checked"));
+            assertThat(report.path("not_checked")).isNotEmpty();
+        } else {
+            assertThat(doctor.exitCode()).as("%s", report.path("not_checked")).isEqualTo(alarm ? 1 : 0);
+        }
         return parsed;
     }
 }
