@@ -101,7 +101,7 @@ record TrafficAdvice(Instance instance, String zone, Zones zones, boolean knowsA
     private String forConsumer() {
         if (instance.is(ClientKind.SHARE)) {
             return "Share consumers always fetch from partition leaders. To reduce the traffic, compress the records in"
-                    + " their producers.";
+                    + " their producers, with a codec that every consumer supports.";
         }
         List<String> withoutReplica = instance.partitions().stream()
                 .map(GroupPartition::log)
@@ -123,7 +123,7 @@ record TrafficAdvice(Instance instance, String zone, Zones zones, boolean knowsA
     private String forProducer() {
         return "The producer writes to leaders in other zones. "
                 + (instance.latest(Signal.COMPRESSION_RATE) == 1
-                        ? "Its records are not compressed, so set compression.type. "
+                        ? "Its records are not compressed, so set compression.type to a codec that every consumer supports. "
                         : "")
                 + "From Kafka 4.4, " + setting() + " with " + prefix()
                 + "partitioner.rack.aware=true keeps records without a key in the"

@@ -37,7 +37,8 @@ public final class ProxyVariables {
         if (name == null || !System.getProperty(scheme + ".proxyHost", "").isBlank()) {
             return Optional.empty();
         }
-        return Optional.of(name + " is set, but the JVM ignores it. If the endpoint requires the proxy, set the JVM"
-                + " options -D" + scheme + ".proxyHost and -D" + scheme + ".proxyPort");
+        return Optional.of(name + " is set, but the JVM ignores it. A proxy applies to the whole JVM, including its"
+                + " OAuth requests, except for the hosts in -Dhttp.nonProxyHosts. If the endpoint requires the proxy, set"
+                + " that JVM option together with -D" + scheme + ".proxyHost and -D" + scheme + ".proxyPort");
     }
 }

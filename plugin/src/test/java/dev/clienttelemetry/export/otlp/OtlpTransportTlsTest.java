@@ -143,7 +143,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
     void anUnreachableEndpointNamesTheProxyPropertiesIfAProxyVariableIsSet(
             String variable, String endpoint, String scheme) {
         assertThat(failureWith(Map.of(variable, "http://ops:s3cret@proxy:3128"), endpoint))
-                .contains(variable, scheme + ".proxyHost", scheme + ".proxyPort")
+                .containsSubsequence(variable, "http.nonProxyHosts", scheme + ".proxyHost", scheme + ".proxyPort")
                 .doesNotContain("s3cret");
         assertThat(failureWith(Map.of(variable, ""), endpoint)).doesNotContainIgnoringCase("proxy");
     }

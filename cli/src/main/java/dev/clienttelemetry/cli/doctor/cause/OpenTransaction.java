@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -78,8 +79,7 @@ final class OpenTransaction implements Cause {
                         minSeverity,
                         "Transaction " + transaction.id() + " has been open for " + HumanFormat.duration(openMs)
                                 + "; its timeout is " + HumanFormat.duration(transaction.timeoutMs()) + ".",
-                        "Make the producer commit or abort. Restarting it with the same transactional.id aborts the transaction."
-                                + " A lower transaction.timeout.ms limits how long read_committed consumers wait.")
+                        Remedies.OPEN_TRANSACTION)
                 .at(partition)
                 .by(producer(symptoms, transaction)));
     }

@@ -84,7 +84,9 @@ final class ConfigurationAdvice implements Check {
             examination
                     .report(Rule.NO_COMPRESSION, Severity.ADVICE, instance)
                     .evidence("The producer sends " + HumanFormat.number(bytes / 1e6) + " MB/s uncompressed.")
-                    .remedy("Set compression.type to lz4 or zstd, unless the data is already compressed.");
+                    .remedy("First check that every consumer of the topic supports the codec, or it fails at the first"
+                            + " compressed batch. Then set compression.type to lz4 or zstd, unless the data is already"
+                            + " compressed.");
         }
         double delayMs = Load.max(instance.latest(Signal.FETCH_THROTTLE), instance.latest(Signal.SHARE_THROTTLE));
         if (delayMs > 0) {

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
@@ -37,8 +38,6 @@ final class OldTransactions implements Check {
                         .since(transaction.startMs())
                         .evidence("The transaction has been open for " + HumanFormat.duration(ageMs)
                                 + "; its timeout is " + HumanFormat.duration(transaction.timeoutMs()) + ".")
-                        .remedy("Make the producer commit or abort. Restarting it with the same transactional.id"
-                                + " aborts the transaction. A lower transaction.timeout.ms limits how long"
-                                + " read_committed consumers wait."));
+                        .remedy(Remedies.OPEN_TRANSACTION));
     }
 }

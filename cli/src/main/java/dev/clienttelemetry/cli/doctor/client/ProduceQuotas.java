@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 /** Reports the produce throttling that brokers measure, unless a producer's own pushes already show it. */
 final class ProduceQuotas implements Check {
     static final String REMEDY = "Raise producer_byte_rate or request_percentage for this user or client id"
-            + " (kafka-configs.sh shows which is set), or send less: compression and larger batches help."
+            + " (kafka-configs.sh shows which is set), or send less: larger batches help, and so does compression with a"
+            + " codec that every consumer supports."
             + Remedies.QUOTA_PLUGIN;
 
     private static final String SHARED_REMEDY =

@@ -134,8 +134,8 @@ final class SendCauses {
                 impact.fails()
                         ? "send() found no free buffer memory within max.block.ms."
                         : "send() waits for buffer memory " + HumanFormat.percent(Math.min(1, share)) + " of the time.",
-                "The application is producing records faster than the brokers accept them. Use compression"
-                        + " and a larger batch.size. More buffer.memory helps only with bursts."
+                "The application is producing records faster than the brokers accept them. Use a larger"
+                        + " batch.size and, if every consumer supports the codec, compression. More buffer.memory helps only with bursts."
                         + (impact.fails() ? " With a higher max.block.ms, send() waits instead of failing." : ""));
     }
 

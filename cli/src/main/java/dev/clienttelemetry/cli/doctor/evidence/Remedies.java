@@ -23,6 +23,12 @@ public final class Remedies {
     public static final String QUOTA_PLUGIN =
             " If the brokers use a quota plugin, that plugin has settings of its own.";
 
+    /** Ends an open transaction. Flink commits the transactions of a checkpoint when the job is restored. */
+    public static final String OPEN_TRANSACTION =
+            "If the producer is a Flink job, restore the job from its checkpoint, because Flink loses records if its"
+                    + " transaction is aborted or times out. Otherwise, make the producer commit or abort. Restarting it"
+                    + " with the same transactional.id aborts the transaction.";
+
     /** The order in which a finding lists partitions. */
     public static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);

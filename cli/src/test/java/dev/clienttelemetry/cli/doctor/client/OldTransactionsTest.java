@@ -63,6 +63,8 @@ class OldTransactionsTest {
                         Scene.instant(0),
                         null,
                         "The transaction has been open for 5 min; its timeout is 15 min.");
-        assertThat(finding.remedy()).contains("commit or abort");
+        assertThat(finding.remedy())
+                .containsSubsequence("Flink loses records", "commit or abort")
+                .doesNotContain("transaction.timeout.ms");
     }
 }
