@@ -1,5 +1,6 @@
 # Everything that a Strimzi cluster with the plugin needs for dashboards, alerts and the console. The Kafka resource is not
 # included, so applying this directory does not restart any broker. src/site/markdown/kubernetes.md describes each step.
+# First read the warnings in strimzi/console-user.yaml, whose ACLs can lock out applications.
 #   kubectl apply -k examples
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -1,4 +1,11 @@
 # The console's principal. The User Operator stores its certificate and key in a Secret with the same name.
+# Do not enable the User Operator for this file: it deletes the ACLs, SCRAM credentials and quotas of every user without a
+# KafkaUser. src/site/markdown/kubernetes.md describes how to use a user that is created by hand instead.
+#
+# WARNING: With allow.everyone.if.no.acl.found=true, the first ACL on a resource closes it to everyone else, so the ACLs on "*"
+# and on the cluster lock out applications that have no ACLs. On such a cluster, keep only the ACL on client-telemetry, and add
+# DescribeConfigs to its operations. For resources that already have ACLs, see
+# src/site/markdown/installation.md#if-resources-without-acls-are-open.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
 metadata:

@@ -1,5 +1,7 @@
 # A new Kafka cluster for Strimzi 1.3.1, with the plugin in an image volume. Apply ../kustomization.yaml first, because the
 # pods mount its ConfigMap client-metrics. src/site/markdown/kubernetes.md describes each step.
+# Do not apply this file to an existing cluster. It would replace the listeners and the authorization, and enable the User
+# Operator, which deletes the ACLs, SCRAM credentials and quotas of every user without a KafkaUser.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
 metadata:
@@ -42,9 +44,11 @@ spec:
       transaction.state.log.min.isr: 2
       default.replication.factor: 3
       min.insync.replicas: 2
+      # If you copy this to a cluster that already has reporters, append the plugin's class to them.
       # For Kafka 3.7 to 4.1, use dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter
       metric.reporters: org.apache.kafka.common.metrics.JmxReporter,dev.clienttelemetry.reporter.ClientTelemetryReporter
       metrics.jmx.exclude: kafka.server:type=client-metrics,client_instance_id=.*
+      # First exclude the topic client-telemetry from broad topic patterns, such as a Connect sink's topics.regex.
       client.telemetry.exporters: prometheus,topic
       client.telemetry.prometheus.host: 0.0.0.0
       client.telemetry.prometheus.port: 9464
