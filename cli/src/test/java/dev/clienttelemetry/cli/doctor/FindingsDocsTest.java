@@ -80,6 +80,27 @@ class FindingsDocsTest {
     }
 
     @Test
+    void theSilenceForAGroupPerReplicaHidesAScaleDownButNotAStall() throws IOException {
+        assertThat(replicas(new Story()).runUntil(ofSeconds(1200)).verdicts()).isEqualTo("critical group-empty");
+
+        Story story = replicas(new Story().rules(Recipe.read("how-the-doctor-decides.md", "group-per-replica")));
+
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1800)).verdicts())
+                .startsWith("critical")
+                .doesNotContain("group-empty");
+    }
+
+    /** Simulates two replicas with Micronaut's unique group ids. One is scaled down, and the other stalls later. */
+    private static Story replicas(Story story) {
+        story.group("cache_1f0c", steady().stoppingAt(ofSeconds(900)))
+                .clientId("cache")
+                .leavesAt(ofSeconds(900));
+        story.group("cache_9b7e", steady().stoppingAt(ofSeconds(1500))).clientId("cache");
+        return story;
+    }
+
+    @Test
     void theRulesFileWorksAsDescribed() throws IOException {
         RuleSettings settings = RuleSettings.parse(Recipe.read("findings.md", "rules-file"));
 
