@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param evicted the number of instances, groups and topics that were dropped because the memory budget was full
  * @param bytes the estimated size of the model
  * @param gaps everything that could not be read, including the failures of the two sources
+ * @param topicName the name of the telemetry topic
  * @param missingStep the next setup step to take if no client has pushed, otherwise usually null
  */
 public record Coverage(
@@ -30,6 +31,7 @@ public record Coverage(
         long evicted,
         long bytes,
         List<CoverageGap> gaps,
+        String topicName,
         @Nullable SetupStep missingStep) {
     /**
      * Returns whether a read failed. A missing plugin, a missing optional permission and skipped records do not count

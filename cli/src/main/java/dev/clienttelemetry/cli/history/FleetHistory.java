@@ -60,6 +60,7 @@ public final class FleetHistory {
     private static final long MAX_AGE_MS = 120_000;
 
     private final Duration window;
+    private final String topicName;
     private final Instances instances;
     private final Brokers brokers;
     private final ClusterHistory cluster;
@@ -93,6 +94,7 @@ public final class FleetHistory {
 
     public FleetHistory(FleetSettings settings) {
         window = settings.window();
+        topicName = settings.topicName();
         long historyMs = Math.max(window.toMillis(), FleetSettings.DEFAULT_WINDOW.toMillis());
         Downsampling samples = new Downsampling(historyMs, historyMs / SAMPLE_STEPS, RECENT_SAMPLES);
         // Each part has its own share of the budget, so that a flood of one kind cannot evict the others.
@@ -285,6 +287,7 @@ public final class FleetHistory {
                 evicted,
                 instances.bytes() + cluster.bytes() + applications.bytes() + brokers.bytes() + traffic.bytes(),
                 List.copyOf(gaps),
+                topicName,
                 replayed && instances.all().isEmpty() ? missingStep(!currentBrokers.isEmpty()) : null);
         return new Snapshot(
                 nowMs,

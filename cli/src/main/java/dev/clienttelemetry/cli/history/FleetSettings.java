@@ -17,18 +17,21 @@ import java.util.function.Predicate;
  * @param keepsMetrics selects the records for which all metrics are kept, not only the signals
  * @param clientZones the zones of the clients' addresses
  * @param pricePerGb the price of 10<sup>9</sup> bytes that cross zones; NaN if the user has given none
+ * @param topicName the name of the telemetry topic
  */
 public record FleetSettings(
         Duration window,
         long maxBytes,
         Predicate<TelemetryRecord> keepsMetrics,
         ZonesFile clientZones,
-        double pricePerGb) {
+        double pricePerGb,
+        String topicName) {
+    public static final String DEFAULT_TOPIC = "client-telemetry";
     public static final Duration DEFAULT_WINDOW = Duration.ofMinutes(10);
 
-    /** Creates settings without a zones file and without a price. */
+    /** Creates settings for the default topic, without a zones file and without a price. */
     public FleetSettings(Duration window, long maxBytes, Predicate<TelemetryRecord> keepsMetrics) {
-        this(window, maxBytes, keepsMetrics, ZonesFile.NONE, Double.NaN);
+        this(window, maxBytes, keepsMetrics, ZonesFile.NONE, Double.NaN, DEFAULT_TOPIC);
     }
 
     /**
@@ -40,11 +43,16 @@ public record FleetSettings(
 
     /** Returns a copy that keeps all metrics of the matching records. */
     public FleetSettings keepingMetrics(Predicate<TelemetryRecord> records) {
-        return new FleetSettings(window, maxBytes, records, clientZones, pricePerGb);
+        return new FleetSettings(window, maxBytes, records, clientZones, pricePerGb, topicName);
     }
 
     /** Returns a copy with the zones of clients and the price per GB of cross-zone traffic. */
     public FleetSettings withTraffic(ZonesFile zones, double price) {
-        return new FleetSettings(window, maxBytes, keepsMetrics, zones, price);
+        return new FleetSettings(window, maxBytes, keepsMetrics, zones, price, topicName);
+    }
+
+    /** Returns a copy with another name of the telemetry topic. */
+    public FleetSettings withTopic(String name) {
+        return new FleetSettings(window, maxBytes, keepsMetrics, clientZones, pricePerGb, name);
     }
 }

@@ -80,7 +80,7 @@ final class HiddenResources {
                     "Cannot read " + subject + " of the " + resource + " " + Quoted.text(names.first())
                             + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
                             + ", which the cluster does not list. The principal needs DESCRIBE on " + resource
-                            + "s, unless a broker has just restarted."));
+                            + "s, unless a broker has just restarted. " + CoverageGap.ACL_RECIPE));
         }
     }
 }

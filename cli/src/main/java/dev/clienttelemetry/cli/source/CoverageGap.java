@@ -12,6 +12,10 @@ import dev.clienttelemetry.core.message.ExceptionText;
  * @param message what is missing and why, as a sentence for the operator
  */
 public record CoverageGap(Kind kind, String message) {
+    /** Follows the name of a missing permission, because the right ACLs depend on the cluster's settings. */
+    public static final String ACL_RECIPE =
+            "For the right ACLs, see \"A secured cluster\" in installation.md, because a wildcard can lock out applications.";
+
     /** The cause of a gap. */
     public enum Kind {
         /** The cluster, or a part of it, did not answer. */

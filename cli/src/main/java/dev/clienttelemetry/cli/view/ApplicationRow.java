@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The row of an application.
  *
  * @param instances the number of active instances that push
- * @param membersNotPushing the number of group members that do not push
+ * @param membersNotPushing the number of group members that have not pushed, or whose instance is silent
  * @param current whether the offsets of all its groups are current
  * @param inactive whether it has only inactive groups, and no warning or critical finding
  * @param severity the severity of the worst finding
@@ -36,4 +36,9 @@ public record ApplicationRow(
         @Nullable Instant lastPush,
         @Nullable Severity severity,
         List<String> findings)
-        implements ClientRow {}
+        implements ClientRow {
+    /** Why a group member may not be pushing. Kafka does not say which software a member uses. */
+    public static final String NOT_PUSHING_REASONS =
+            "first push still due (about five minutes), not restarted since the plugin was installed, too old,"
+                    + " no matching subscription, or enable.metrics.push=false";
+}

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,9 @@ public final class FleetView {
     private final Map<String, List<Finding>> byInstance = new HashMap<>();
     private final Map<String, List<Finding>> byGroup = new HashMap<>();
     private final Map<String, Integer> applicationsByName = new HashMap<>();
+    /** The ids of the silent instances that are still members of a group. */
+    private final Set<String> silentMembers;
+
     private final List<ApplicationRow> applications;
     private final List<InstanceRow> instances;
     private final List<GroupRow> groups;
@@ -52,6 +56,14 @@ public final class FleetView {
             index(byInstance, finding.instanceIds(), finding);
             index(byGroup, finding.groupIds(), finding);
         }
+        silentMembers = snapshot.groups().values().stream()
+                .flatMap(group -> group.members().stream())
+                .map(Member::instanceId)
+                .filter(Objects::nonNull)
+                .map(snapshot.instances()::get)
+                .filter(instance -> instance != null && instance.state() == Instance.State.SILENT)
+                .map(Instance::id)
+                .collect(Collectors.toUnmodifiableSet());
         Collection<Application> all = snapshot.applications().values();
         all.forEach(application -> applicationsByName.merge(application.id().name(), 1, Integer::sum));
         applications = all.stream()
@@ -165,9 +177,7 @@ public final class FleetView {
                 application.id().name(),
                 application.id().principal(),
                 load.instances(),
-                (int) application.groups().stream()
-                        .flatMap(group -> notPushing(group, application))
-                        .count(),
+                membersNotPushing(application).size(),
                 described.stream()
                         .map(Instance::kind)
                         .distinct()
@@ -199,8 +209,21 @@ public final class FleetView {
                 rules(findings));
     }
 
+    /**
+     * Returns an application's group members that have not pushed, or whose instance is silent. A member whose instance
+     * has terminated is not included, because a group can still list a consumer that has closed.
+     */
+    public List<Member> membersNotPushing(Application application) {
+        return application.groups().stream()
+                .flatMap(group -> group.members().stream())
+                .filter(member -> member.application().equals(application.id()))
+                .filter(member -> member.instanceId() == null || silentMembers.contains(member.instanceId()))
+                .toList();
+    }
+
     private boolean isCurrent(Instance instance) {
         return instance.isActive()
+                || silentMembers.contains(instance.id())
                 || !instance.partitions().isEmpty()
                 || findings(instance).stream().anyMatch(finding -> finding.severity() != Severity.ADVICE);
     }
@@ -209,10 +232,10 @@ public final class FleetView {
         return Stream.concat(
                 application.instances().stream().filter(included).map(this::instance),
                 application.groups().stream()
-                        .flatMap(group -> notPushing(group, application).map(member -> member(group, member))));
+                        .flatMap(group -> withoutInstance(group, application).map(member -> member(group, member))));
     }
 
-    private static Stream<Member> notPushing(Group group, Application application) {
+    private static Stream<Member> withoutInstance(Group group, Application application) {
         return group.members().stream()
                 .filter(member ->
                         member.instanceId() == null && member.application().equals(application.id()));

@@ -26,7 +26,6 @@ import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.web.server.Location;
 import dev.clienttelemetry.core.label.Label;
-import dev.clienttelemetry.testing.product.Recipe;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -243,22 +241,20 @@ class ConsoleTest {
     }
 
     @Test
-    void theHintAboutPermissionsHasAllAclsOfTheInstallationPage() throws Exception {
-        console.update(fleet.fail(CoverageGap.Kind.DENIED));
+    void theHintAboutPermissionsGrantsAccessOnlyToTheTopicThatWasDenied() throws Exception {
+        long timeMs = fleet.run(1).timeMs();
+        FleetHistory history =
+                new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).withTopic("_pushes"));
+        history.add(new TopicStatus(timeMs, 0, 0, new CoverageGap(CoverageGap.Kind.DENIED, "Denied.")));
+        history.add(new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(), null));
 
-        assertThat(operations(viewer.page("").select("#setup pre").text()))
-                .hasSize(3)
-                .isEqualTo(operations(Recipe.read("installation.md", "console-acls")));
-        assertThat(viewer.page("").select("#setup pre").text().lines())
-                .allMatch(command -> command.contains("--command-config"));
-    }
+        console.update(history.snapshot(timeMs));
 
-    private static List<String> operations(String commands) {
-        return Pattern.compile("--operation .*")
-                .matcher(commands)
-                .results()
-                .map(MatchResult::group)
-                .toList();
+        assertThat(viewer.page("").select("#setup").text()).contains("installation.md");
+        assertThat(viewer.page("").select("#setup pre").text())
+                .hasLineCount(1)
+                .contains("--command-config")
+                .endsWith("User:NAME --operation Read --operation DescribeConfigs --topic _pushes");
     }
 
     private String ready(int value) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the status, the numbers and the advice of the console agree with each other. */
 class OverviewTest {
@@ -110,6 +111,33 @@ class OverviewTest {
                 .containsExactly("no instances", "retired", "no instances");
     }
 
+    /** The instance is silent at first, and is forgotten ten minutes after its last push. */
+    @ParameterizedTest
+    @ValueSource(ints = {420, 660, 900})
+    void aConsumerWhosePushesHaveStoppedIsNotPushing(int second) throws Exception {
+        story.group("billing", steady());
+        story.pushingMember("billing").lastPushAt(ofSeconds(120));
+
+        Viewer viewer = viewAt(second);
+
+        assertThat(viewer.page("").select("#applications .badge").text()).isEqualTo("not pushing");
+        assertThat(viewer.page("").select("#not-pushing tbody").text()).contains("1 group member");
+        assertThat(viewer.api("applications")
+                        .path(0)
+                        .path("members_not_pushing")
+                        .asInt())
+                .isEqualTo(1);
+        assertThat(viewer.api("instances")).hasSize(1);
+    }
+
+    @Test
+    void aConsumerThatHasClosedDoesNotCountAsNotPushingWhileItsGroupStillListsIt() throws Exception {
+        story.group("billing", steady());
+        story.pushingMember("billing").closesAt(ofSeconds(120));
+
+        assertThat(viewAt(150).page("").select("#not-pushing tbody").text()).isEmpty();
+    }
+
     @Test
     void theTableMarksEveryPartitionThatHasStopped() throws Exception {
         story.group("billing", steady().stoppingAt(ofSeconds(660)))
@@ -177,8 +205,8 @@ class OverviewTest {
         story.group("billing", steady());
 
         assertThat(viewAt(30).page("").select("#setup").text())
-                .containsSubsequence("waiting for clients", "five minutes", "client-metrics apply")
-                .doesNotContain("missing");
+                .containsSubsequence("waiting for clients", "five minutes", "on purpose", "client-metrics export")
+                .doesNotContain("missing", "apply");
     }
 
     @ParameterizedTest

@@ -7,10 +7,12 @@ package dev.clienttelemetry.cli.command.inspection;
 import dev.clienttelemetry.cli.command.option.ExitCode;
 import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
 import dev.clienttelemetry.cli.terminal.TerminalText;
+import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.SoftwareRow;
 import dev.clienttelemetry.core.client.HarmfulVersions;
@@ -18,13 +20,20 @@ import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
 import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.ApplicationId;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.subscription.ClientAttribute;
 import dev.clienttelemetry.core.subscription.ClusterException;
+import dev.clienttelemetry.core.subscription.MatchSelector;
+import dev.clienttelemetry.core.subscription.Subscription;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -77,14 +86,16 @@ public final class ClientsCommand implements Callable<Integer> {
         if (format == Format.JSON) {
             fleet.printJson(snapshot, Map.of("software", view.software()));
         } else {
-            (format == Format.CSV ? csv(view.software()) : text(view, fleet.tables(snapshot)))
+            (format == Format.CSV
+                            ? csv(view.software())
+                            : text(view, fleet.tables(snapshot), fleet::visibleSubscriptions))
                     .forEach(spec.commandLine().getOut()::println);
             fleet.printNotes(snapshot);
         }
         return ExitCode.OK;
     }
 
-    static List<String> text(FleetView view, TerminalTables tables) {
+    static List<String> text(FleetView view, TerminalTables tables, Supplier<SubscriptionSet> subscriptions) {
         List<String> lines = new ArrayList<>(tables.software(view.software()));
         lines.add("");
         for (SoftwareRow row : view.software()) {
@@ -108,15 +119,11 @@ public final class ClientsCommand implements Callable<Integer> {
                 lines.addAll(silentInstances(view, new Software(row.softwareName(), row.softwareVersion()), tables));
             }
         }
-        List<ApplicationId> silent = view.applications().stream()
-                .filter(row -> row.membersNotPushing() > 0)
-                .map(row -> new ApplicationId(row.application(), row.principal()))
+        List<Member> members = view.snapshot().applications().values().stream()
+                .flatMap(application -> view.membersNotPushing(application).stream())
                 .toList();
-        if (!silent.isEmpty() && view.snapshot().coverage().topic().failure() == null) {
-            lines.addAll(Paragraph.lines(
-                    "- ",
-                    "Applications with group members that do not push: " + TerminalTables.names(silent, MAX_NAMES),
-                    tables.width()));
+        if (!members.isEmpty() && view.snapshot().coverage().topic().failure() == null) {
+            lines.addAll(Paragraph.lines("- ", notPushing(members, subscriptions.get()), tables.width()));
         }
         if (view.snapshot().brokers().values().stream()
                 .allMatch(broker -> broker.connections().isEmpty())) {
@@ -126,6 +133,36 @@ public final class ClientsCommand implements Callable<Integer> {
                     tables.width()));
         }
         return lines;
+    }
+
+    /** Names the members' applications and the likely reasons, beginning with a selector that excludes a member. */
+    private static String notPushing(List<Member> members, SubscriptionSet subscriptions) {
+        List<ApplicationId> applications =
+                members.stream().map(Member::application).distinct().sorted().toList();
+        return "Applications with group members that do not push: " + TerminalTables.names(applications, MAX_NAMES)
+                + ". Likely reason: "
+                + excludingSelector(members, subscriptions)
+                        .map(reason -> reason + ". Other reasons: ")
+                        .orElse("")
+                + ApplicationRow.NOT_PUSHING_REASONS + ".";
+    }
+
+    private static Optional<String> excludingSelector(List<Member> members, SubscriptionSet subscriptions) {
+        for (Subscription subscription : subscriptions.subscriptions()) {
+            for (MatchSelector selector : subscription.match()) {
+                if (selector.attribute() != ClientAttribute.CLIENT_ID) {
+                    continue;
+                }
+                for (Member member : members) {
+                    if (!selector.matches(member.clientId())) {
+                        return Optional.of("the subscription " + Quoted.text(subscription.name())
+                                + " has the client_id selector " + Quoted.text(selector.regex())
+                                + ", which does not match " + Quoted.text(member.clientId()));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /**

@@ -39,7 +39,8 @@ record DoctorReport(
         List<String> notChecked = new ArrayList<>(diagnosis.notChecked());
         SetupStep step = snapshot.coverage().missingStep();
         if (step != null) {
-            notChecked.add(step.message() + " " + step.command());
+            notChecked.add(
+                    step.message() + " " + step.command(snapshot.coverage().topicName()));
         }
         return new DoctorReport(
                 Instant.ofEpochMilli(snapshot.timeMs()),

@@ -16,6 +16,8 @@ import dev.clienttelemetry.cli.terminal.Screen;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.subscription.ClusterException;
+import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +53,7 @@ final class FleetOptions {
     @Option(
             names = "--topic",
             paramLabel = "NAME",
-            defaultValue = "client-telemetry",
+            defaultValue = FleetSettings.DEFAULT_TOPIC,
             description =
                     "The topic that the plugin writes to (client.telemetry.topic.name); ${DEFAULT-VALUE} by default.")
     private String topic;
@@ -89,8 +91,17 @@ final class FleetOptions {
         Clock clock = Clock.systemUTC();
         return new FleetReader(
                 ClusterSource.open(cluster.connection(), topic, settings.window(), samplePeriod, selection, clock),
-                settings,
+                settings.withTopic(topic),
                 clock);
+    }
+
+    /** Returns the cluster's subscriptions, or none if they cannot be read, which needs an optional permission. */
+    SubscriptionSet visibleSubscriptions() {
+        try (ClusterSubscriptions subscriptions = cluster.open()) {
+            return SubscriptionSet.EMPTY.with(subscriptions.read());
+        } catch (ClusterException e) {
+            return SubscriptionSet.EMPTY;
+        }
     }
 
     String clusterName() {
@@ -165,7 +176,9 @@ final class FleetOptions {
                 ? List.of()
                 : Stream.concat(
                                 Paragraph.lines("", step.message(), width).stream(),
-                                step.command().indent(2).lines())
+                                step.command(snapshot.coverage().topicName())
+                                        .indent(2)
+                                        .lines())
                         .toList();
     }
 

@@ -83,6 +83,9 @@ public final class ClusterOptions {
     @Option(names = "--verbose", description = "Print the Kafka client's warnings and errors to standard error.")
     private boolean unusedVerbose;
 
+    /** The content of --command-config, which is kept because a pipe can be read only once. */
+    private @Nullable Map<String, String> fileSettings;
+
     public boolean isGiven() {
         return bootstrapServer != null || commandConfig != null;
     }
@@ -223,9 +226,11 @@ public final class ClusterOptions {
         if (commandConfig == null) {
             return Map.of();
         }
-        Map<String, String> given = new CommandConfig(commandConfig, CONFIG_TIMEOUT).read();
-        given.keySet().stream().sorted().forEach(this::rejectMisspelt);
-        return given;
+        if (fileSettings == null) {
+            fileSettings = new CommandConfig(commandConfig, CONFIG_TIMEOUT).read();
+        }
+        fileSettings.keySet().stream().sorted().forEach(this::rejectMisspelt);
+        return fileSettings;
     }
 
     /**

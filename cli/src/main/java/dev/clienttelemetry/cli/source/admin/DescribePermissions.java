@@ -112,7 +112,7 @@ final class DescribePermissions {
         // Lag and most findings do not depend on transactions.
         return new CoverageGap(
                 missing.equals(List.of(TRANSACTIONAL_IDS)) ? CoverageGap.Kind.RESTRICTED : CoverageGap.Kind.DENIED,
-                message);
+                message + " " + CoverageGap.ACL_RECIPE);
     }
 
     private static String list(List<String> resources) {

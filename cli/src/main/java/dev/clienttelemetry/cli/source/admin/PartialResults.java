@@ -138,7 +138,8 @@ public final class PartialResults {
         } else if (failure instanceof AuthorizationException) {
             gaps.add(new CoverageGap(
                     CoverageGap.Kind.DENIED,
-                    "Cannot read " + subject + ": the principal needs DESCRIBE on " + deniedResources(failure) + "."));
+                    "Cannot read " + subject + ": the principal needs DESCRIBE on " + deniedResources(failure) + ". "
+                            + CoverageGap.ACL_RECIPE));
         } else {
             gaps.add(new CoverageGap(
                     CoverageGap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + ExceptionText.text(failure)));

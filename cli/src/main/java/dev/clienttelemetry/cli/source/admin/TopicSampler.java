@@ -304,7 +304,7 @@ public final class TopicSampler implements AutoCloseable {
                     "Cannot read the configuration of the topic " + Quoted.text(denied.get(0))
                             + (denied.size() > 1 ? " and " + (denied.size() - 1) + " more" : "")
                             + ": the principal needs DESCRIBE_CONFIGS on topics. Without it, findings cannot take"
-                            + " max.message.bytes, retention and compaction into account."));
+                            + " max.message.bytes, retention and compaction into account. " + CoverageGap.ACL_RECIPE));
         }
         due.forEach(topic -> configsReadMs.put(topic.name(), nowMs));
         Map<String, Map<String, String>> configs = new HashMap<>();

@@ -70,7 +70,7 @@ public final class OverviewPage {
                 tag(
                         "div.body",
                         tag("p", step.message()),
-                        tag("pre", step.command()),
+                        tag("pre", step.command(coverage.topicName())),
                         coverage.gaps().stream()
                                 .distinct()
                                 .map(gap -> tag("p.muted", gap.message()))
@@ -97,8 +97,7 @@ public final class OverviewPage {
                         evaluation.locate(row.application(), row.principal()),
                         row.membersNotPushing(),
                         "group member",
-                        "first push still due (about five minutes), not restarted since the plugin was installed, too old,"
-                                + " no matching subscription, or enable.metrics.push=false"));
+                        ApplicationRow.NOT_PUSHING_REASONS));
             }
         }
         return new Table<>("not-pushing", "Not pushing", rows)

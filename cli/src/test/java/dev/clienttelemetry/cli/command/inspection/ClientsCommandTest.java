@@ -13,13 +13,16 @@ import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
+import dev.clienttelemetry.cli.history.Samples;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.SoftwareRow;
 import dev.clienttelemetry.core.label.ApplicationId;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,13 +56,41 @@ class ClientsCommandTest {
         fleet.add(push(1, "spark", version, nowMs - 300_000));
         fleet.add(push(2, "shop", version, nowMs));
 
-        List<String> lines =
-                ClientsCommand.text(new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs));
+        List<String> lines = ClientsCommand.text(
+                new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs), () -> {
+                    throw new AssertionError("subscriptions are read only to explain a member that does not push");
+                });
 
         assertThat(lines)
                 .filteredOn(line -> line.contains("disabling telemetry"))
                 .hasSize(affected ? 1 : 0)
                 .allMatch(line -> line.contains("silent instances in spark."));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "client_id=checkout.*; the subscription pilot has the client_id selector checkout.*, which does not match billing-0",
+                "client_id=billing.*; first push still due",
+                "client_software_name=kgo; first push still due"
+            })
+    void namesASelectorFirstIfItExcludesAMemberThatDoesNotPush(String match, String firstReason) {
+        long nowMs = 1_800_000_000_000L;
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        fleet.add(push(1, "checkout", "4.4.0", nowMs));
+        fleet.add(new Samples()
+                .topic("orders", "id", 10)
+                .group("billing", "orders", List.of("a"), 10)
+                .at(nowMs));
+        SubscriptionSet subscriptions =
+                SubscriptionSet.EMPTY.with(Map.of("pilot", Map.of("metrics", "org.", "match", match)));
+
+        List<String> lines = ClientsCommand.text(
+                new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs), () -> subscriptions);
+
+        assertThat(String.join(" ", lines).replaceAll(" +", " "))
+                .contains("do not push: billing. Likely reason: " + firstReason, "enable.metrics.push=false");
     }
 
     private static TopicRecord push(int instance, String clientId, String version, long timeMs) {

@@ -64,7 +64,8 @@ class DescribePermissionsTest {
 
         assertThat(results.gaps())
                 .extracting(CoverageGap::message)
-                .containsExactly("Cannot read the group billing: the principal needs DESCRIBE on " + resources + ".");
+                .containsExactly("Cannot read the group billing: the principal needs DESCRIBE on " + resources + ". "
+                        + CoverageGap.ACL_RECIPE);
     }
 
     /** Denies topics and groups. Describing a transaction fails the test, because it could create a topic. */
