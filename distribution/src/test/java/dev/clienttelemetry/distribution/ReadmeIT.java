@@ -8,6 +8,7 @@ import static dev.clienttelemetry.distribution.Operator.README;
 import static dev.clienttelemetry.distribution.Operator.recipe;
 import static dev.clienttelemetry.distribution.Operator.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,12 +24,15 @@ import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -38,6 +42,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -61,6 +66,7 @@ class ReadmeIT {
     private static final Path INSTALLATION = Path.of("../src/site/markdown/installation.md");
     private static final Path BACKENDS = Path.of("../src/site/markdown/backends.md");
     private static final String SASL = "SASL";
+    private static final String CLIENT_METRICS = "client-metrics-" + Operator.VERSION + "/bin/client-metrics";
 
     private VictoriaMetrics victoria;
 
@@ -100,13 +106,13 @@ class ReadmeIT {
     }
 
     /**
-     * Runs the installation page's blocks in a shell, with Kafka's own tools. The users {@code telemetry} and {@code console} get only
+     * Runs the installation page's blocks in a shell, with Kafka's own tools. The page's two users get only
      * the page's ACLs. The test uses the plaintext listener only to prepare the application, and to wait for the subscription.
      */
     @Test
     void theRecipeForASecuredClusterLeadsToTheFirstPushAndTheConsole(@TempDir Path directory) throws Exception {
         Certificates certificates = new Certificates(directory);
-        try (KafkaCluster cluster = securedCluster(certificates)) {
+        try (KafkaCluster cluster = securedCluster(certificates).build()) {
             KafkaNode broker = cluster.node(1);
             Path home = broker.directory();
             prepareKafkaDirectory(broker, certificates);
@@ -128,12 +134,8 @@ class ReadmeIT {
             broker.restart();
             DistributionIT.awaitSubscription(broker);
 
-            Files.writeString(home.resolve("console.properties"), step(broker, "console-properties"));
             int port = FreePorts.next();
-            String command =
-                    "cd '" + home + "'\n" + step(broker, "console").strip().replaceFirst("\n", "\nexec ");
-            JavaProcess console = JavaProcess.start(
-                    directory, "console", List.of("bash", "-ec", command + " --interval 1s --port " + port), Map.of());
+            JavaProcess console = startConsole(broker, directory, port);
             try {
                 // The console starts before it has its ACLs, so that the test sees its hint.
                 await().untilAsserted(() -> assertThat(console.err())
@@ -143,6 +145,11 @@ class ReadmeIT {
                                 "DESCRIBE on groups and transactional ids",
                                 "DescribeConfigs")
                         .doesNotContain("succeed again", "Without --state"));
+                // The printed grant covers only the telemetry topic, so the next message must lead to the others.
+                runPrintedCommands(broker, port, "kafka-acls.sh");
+                await().untilAsserted(() -> assertThat(fetch(port, "/api/v1/applications"))
+                        .doesNotContain("READ on the topic")
+                        .contains("DESCRIBE on topics.", "installation.md"));
                 run(home, step(broker, "console-acls"));
 
                 awaitApplicationEverywhere(broker, certificates, port);
@@ -154,28 +161,172 @@ class ReadmeIT {
         }
     }
 
+    /**
+     * On this cluster, the first ACL on a resource closes it to everyone else. The application {@code shop} has no ACLs, and the node is
+     * not a super user on its controller listener. Another team has closed the topics that begin with {@code payments.}.
+     */
+    @Test
+    void neitherTheGuideNorTheConsoleLocksAnyoneOutIfResourcesWithoutAclsAreOpen(@TempDir Path directory)
+            throws Exception {
+        Certificates certificates = new Certificates(directory);
+        try (KafkaCluster cluster = securedCluster(certificates)
+                .property("super.users", "User:admin")
+                .property("allow.everyone.if.no.acl.found", "true")
+                .build()) {
+            KafkaNode broker = cluster.node(1);
+            Path home = broker.directory();
+            prepareKafkaDirectory(broker, certificates);
+            cluster.start();
+            try (Admin admin = Admin.create(new HashMap<>(plainClient("admin", broker, certificates)))) {
+                admin.createTopics(List.of(
+                                new NewTopic("orders", 1, (short) 1), new NewTopic("payments.eu", 1, (short) 1)))
+                        .all()
+                        .get();
+                allow(
+                        admin,
+                        "User:payments",
+                        new ResourcePattern(ResourceType.TOPIC, "payments.", PatternType.PREFIXED));
+                installWithPushesStopped(broker);
+
+                int port = FreePorts.next();
+                JavaProcess console = startConsole(broker, directory, port);
+                try {
+                    runPrintedCommands(broker, port, "kafka-acls.sh");
+                    assertApplicationWorks(broker, certificates);
+                    assertThat(runPrintedCommands(broker, port, "client-metrics"))
+                            .contains("subscriptions: []");
+
+                    run(home, step(broker, "open-cluster-acls") + step(broker, "closed-prefix-acl"));
+                    await().untilAsserted(() ->
+                            assertThat(fetch(port, "/api/v1/topics")).contains("payments.eu"));
+                    closeClusterAndStartPilot(broker, admin);
+
+                    assertApplicationWorks(broker, certificates);
+                    awaitPilot(broker, certificates, port);
+                } finally {
+                    console.kill();
+                }
+            }
+        }
+    }
+
+    /** Leaves out the console's ACL, so that the console prints its own advice. */
+    private void installWithPushesStopped(KafkaNode broker) throws Exception {
+        String acls = step(broker, "open-cluster-acls");
+        run(
+                broker.directory(),
+                step(broker, "users") + acls.substring(0, acls.lastIndexOf("bin/")) + step(broker, "copy-files"));
+        Operator.setInterval(broker.directory(), "1s");
+        run(
+                broker.directory(),
+                "mv config/client-metrics.yaml . && echo 'subscriptions: []' > config/client-metrics.yaml");
+        Operator.configure(broker, step(broker, "secured-broker"));
+        useVictoriaMetrics(broker);
+        broker.restart();
+        await().until(() -> broker.log().contains("Created the topic client-telemetry"));
+    }
+
+    /** The plugin needs no ACL on an open cluster resource, and needs the first command of step 2 on a closed one. */
+    private static void closeClusterAndStartPilot(KafkaNode broker, Admin admin) throws Exception {
+        String selector =
+                "sed 's/^    match:$/&\\n      client_id: %s/' client-metrics.yaml > new && mv new config/client-metrics.yaml";
+        run(broker.directory(), selector.formatted("nobody"));
+        await().until(() -> broker.log().contains("client_id=nobody"));
+
+        allow(admin, "User:ANONYMOUS", new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL));
+        await().until(() -> broker.log().contains("The principal needs DESCRIBE_CONFIGS"));
+        String acls = step(broker, "plugin-acls");
+        run(broker.directory(), acls.substring(0, acls.lastIndexOf("bin/")) + selector.formatted("storefront.*"));
+        await().until(() -> broker.log().contains("client_id=storefront.*"));
+    }
+
+    /** The pilot selects the producer, but not the consumer. */
+    private void awaitPilot(KafkaNode broker, Certificates certificates, int consolePort) throws Exception {
+        Map<String, String> shop = plainClient("shop", broker, certificates);
+        try (KafkaProducer<String, String> producer = storefront(shop);
+                KafkaConsumer<String, String> consumer = billing(shop)) {
+            awaitQueryShows(producer);
+            consumer.subscribe(List.of("orders"));
+            await().pollInSameThread().untilAsserted(() -> {
+                consumer.poll(Duration.ofMillis(100));
+                assertThat(consumer.assignment()).isNotEmpty();
+                JsonNode answer = new ObjectMapper().readTree(fetch(consolePort, "/api/v1/applications"));
+                assertThat(answer.path("not_checked")).isEmpty();
+                assertThat(answer.findValuesAsText("application")).contains("storefront", "billing");
+            });
+
+            // A pipe can be read only once, although the command connects a second time for the subscriptions.
+            String clients = CLIENT_METRICS + " clients --bootstrap-server " + broker.bootstrapServer(SASL)
+                    + " --command-config <(cat %s.properties) | tr -s ' \\n' ' '";
+            assertThat(run(broker.directory(), clients.formatted("admin")))
+                    .contains("do not push: billing.", "selector storefront.*, which does not match billing-1");
+            assertThat(run(broker.directory(), clients.formatted("console")))
+                    .contains("do not push: billing. Likely reason: first push still due");
+        }
+    }
+
+    /** Writes a record and reads it in a group, as a principal without ACLs, which must not read the telemetry topic. */
+    private static void assertApplicationWorks(KafkaNode broker, Certificates certificates) throws Exception {
+        Map<String, String> shop = plainClient("shop", broker, certificates);
+        try (KafkaProducer<String, String> producer = storefront(shop);
+                KafkaConsumer<String, String> consumer = billing(shop)) {
+            long offset =
+                    producer.send(new ProducerRecord<>("orders", "value")).get().offset();
+            consumer.subscribe(List.of("orders"));
+            await().pollInSameThread().untilAsserted(() -> assertThat(consumer.poll(Duration.ofMillis(100)))
+                    .anyMatch(record -> record.offset() == offset));
+            consumer.commitSync();
+
+            assertThatThrownBy(() -> consumer.partitionsFor("client-telemetry"))
+                    .isInstanceOf(TopicAuthorizationException.class);
+        }
+    }
+
+    private static JavaProcess startConsole(KafkaNode broker, Path directory, int port) throws IOException {
+        Files.writeString(broker.directory().resolve("console.properties"), step(broker, "console-properties"));
+        String command = "cd '" + broker.directory() + "'\n"
+                + step(broker, "console").strip().replaceFirst("\n", "\nexec ");
+        return JavaProcess.start(
+                directory, "console", List.of("bash", "-ec", command + " --interval 1s --port " + port), Map.of());
+    }
+
+    /** Waits until the console's setup step is a command of the tool, runs all its commands as an administrator, and returns their output. */
+    private static String runPrintedCommands(KafkaNode broker, int consolePort, String tool) throws Exception {
+        Pattern block = Pattern.compile("<pre>(" + Pattern.quote(tool) + " [^<]*)</pre>");
+        String printed = await().ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> block.matcher(fetch(consolePort, "/")), Matcher::find)
+                .group(1);
+        return run(
+                broker.directory(),
+                printed.replaceAll("&#39;|&#x27;|&apos;", "'")
+                        .replaceAll("(?m)^client-metrics (.*)", CLIENT_METRICS + " $1 --command-config ADMIN_FILE")
+                        .replaceAll("(?m)^kafka-", "bin/kafka-")
+                        .replace("BROKER", broker.bootstrapServer(SASL))
+                        .replace("ADMIN_FILE", "admin.properties")
+                        .replace("User:NAME", "User:client-metrics-console"));
+    }
+
+    private static String fetch(int consolePort, String path) throws IOException {
+        try (InputStream in =
+                URI.create("http://localhost:" + consolePort + path).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
     /** Runs a producer and a consumer until the backend, the console and the page's checks show them. */
     private void awaitApplicationEverywhere(KafkaNode broker, Certificates certificates, int consolePort)
             throws Exception {
         Map<String, String> shop = plainClient("shop", broker, certificates);
-        Map<String, Object> consumerSettings = new HashMap<>(shop);
-        consumerSettings.putAll(
-                Map.of("group.id", "billing", "client.id", "billing-1", "auto.offset.reset", "earliest"));
         // The producer stays open, because the console needs two of its pushes.
         try (KafkaProducer<String, String> producer = storefront(shop);
-                KafkaConsumer<String, String> consumer =
-                        new KafkaConsumer<>(consumerSettings, new StringDeserializer(), new StringDeserializer())) {
+                KafkaConsumer<String, String> consumer = billing(shop)) {
             awaitQueryShows(producer);
             awaitPositive("{\"org.apache.kafka.producer.record.send.total\", principal=\"User:shop\"}");
             consumer.subscribe(List.of("orders"));
-            URI api = URI.create("http://localhost:" + consolePort + "/api/v1/applications");
             await().pollInSameThread().untilAsserted(() -> {
                 consumer.poll(Duration.ofMillis(100));
                 consumer.commitSync();
-                JsonNode answer;
-                try (InputStream in = api.toURL().openStream()) {
-                    answer = new ObjectMapper().readTree(in);
-                }
+                JsonNode answer = new ObjectMapper().readTree(fetch(consolePort, "/api/v1/applications"));
                 assertThat(answer.path("not_checked")).isEmpty();
                 assertThat(answer.path("applications"))
                         .extracting(row -> row.path("application").asText() + " of "
@@ -214,7 +365,7 @@ class ReadmeIT {
                         "client.telemetry.subscriptions.refresh.ms=1000"));
     }
 
-    private static KafkaCluster securedCluster(Certificates certificates) throws Exception {
+    private static KafkaCluster.Builder securedCluster(Certificates certificates) throws Exception {
         return KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .listener(SASL, "SASL_SSL")
                 .listener(KafkaCluster.DEFAULT_LISTENER, "PLAINTEXT")
@@ -233,8 +384,7 @@ class ReadmeIT {
                         "listener.name.sasl.scram-sha-512.sasl.jaas.config",
                         "org.apache.kafka.common.security.scram.ScramLoginModule required;")
                 .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .property("super.users", "User:admin;User:ANONYMOUS")
-                .build();
+                .property("super.users", "User:admin;User:ANONYMOUS");
     }
 
     private static String plainLogin(String user) {
@@ -278,16 +428,20 @@ class ReadmeIT {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1)))
                     .all()
                     .get();
-            AccessControlEntry shop =
-                    new AccessControlEntry("User:shop", "*", AclOperation.ALL, AclPermissionType.ALLOW);
-            admin.createAcls(List.of(
-                            new AclBinding(
-                                    new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL), shop),
-                            new AclBinding(
-                                    new ResourcePattern(ResourceType.GROUP, "billing", PatternType.LITERAL), shop)))
-                    .all()
-                    .get();
+            allow(admin, "User:shop", new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL));
+            allow(admin, "User:shop", new ResourcePattern(ResourceType.GROUP, "billing", PatternType.LITERAL));
         }
+    }
+
+    private static void allow(Admin admin, String principal, ResourcePattern resource) throws Exception {
+        AccessControlEntry entry = new AccessControlEntry(principal, "*", AclOperation.ALL, AclPermissionType.ALLOW);
+        admin.createAcls(List.of(new AclBinding(resource, entry))).all().get();
+    }
+
+    private static KafkaConsumer<String, String> billing(Map<String, String> connection) {
+        Map<String, Object> settings = new HashMap<>(connection);
+        settings.putAll(Map.of("group.id", "billing", "client.id", "billing-1", "auto.offset.reset", "earliest"));
+        return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
 
     private static KafkaProducer<String, String> storefront(Map<String, String> connection) {

@@ -57,6 +57,8 @@ class SecuredClusterIT {
     private static final String CERTIFICATES = "CERTIFICATES";
     private static final String RECORDS = "secured";
     private static final String TELEMETRY = "client-telemetry";
+    private static final String PLUGIN_USER = "client-telemetry-plugin";
+    private static final String CONSOLE_USER = "client-metrics-console";
 
     @TempDir
     Path directory;
@@ -79,7 +81,7 @@ class SecuredClusterIT {
             ids.add(push(broker, "User:orders", login("orders", certificates)));
             ids.add(push(broker, "User:CN=billing", certificate("billing", certificates, broker)));
 
-            Map<String, Object> reading = new HashMap<>(login("console", certificates));
+            Map<String, Object> reading = new HashMap<>(login(CONSOLE_USER, certificates));
             reading.put("enable.metrics.push", "false");
             // The documented ACLs allow no group.
             reading.put("group.id", null);
@@ -124,17 +126,17 @@ class SecuredClusterIT {
                 .property("client.telemetry.topic.partitions", "1")
                 .property("client.telemetry.topic.replication.factor", "1")
                 .property("client.telemetry.producer.sasl.mechanism", "SCRAM-SHA-512")
-                .property("client.telemetry.producer.sasl.jaas.config", jaas("telemetry"))
+                .property("client.telemetry.producer.sasl.jaas.config", jaas(PLUGIN_USER))
                 .property("client.telemetry.subscriptions.path", subscriptions.toString())
                 .property("client.telemetry.subscriptions.refresh.ms", "500")
                 .property("client.telemetry.admin.sasl.mechanism", "SCRAM-SHA-512")
-                .property("client.telemetry.admin.sasl.jaas.config", jaas("telemetry"));
+                .property("client.telemetry.admin.sasl.jaas.config", jaas(PLUGIN_USER));
     }
 
     /** Creates the users, and a topic to which every client may write. */
     private static void prepare(Admin admin) throws Exception {
         List<UserScramCredentialAlteration> users = new ArrayList<>();
-        for (String user : List.of("broker", "telemetry", "console", "orders")) {
+        for (String user : List.of("broker", PLUGIN_USER, CONSOLE_USER, "orders")) {
             users.add(new UserScramCredentialUpsertion(
                     user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), user + "-secret"));
         }

@@ -92,7 +92,7 @@ class KerberosIT {
         kdc.init();
         kdc.start();
         keytab = directory.resolve("all.keytab");
-        kdc.createAndExportPrincipals(keytab.toFile(), "broker/localhost", "telemetry", "ops");
+        kdc.createAndExportPrincipals(keytab.toFile(), "broker/localhost", "client-telemetry-plugin", "ops");
         kdc.createPrincipal("http/localhost");
         Path subscriptions = Path.of("../examples/client-metrics.yaml").toAbsolutePath();
         Properties plugin = new Properties();
