@@ -259,7 +259,9 @@ class ReadmeIT {
             String clients = CLIENT_METRICS + " clients --bootstrap-server " + broker.bootstrapServer(SASL)
                     + " --command-config <(cat %s.properties) | tr -s ' \\n' ' '";
             assertThat(run(broker.directory(), clients.formatted("admin")))
-                    .contains("do not push: billing.", "selector storefront.*, which does not match billing-1");
+                    .contains(
+                            "do not push: billing.",
+                            "billing-1 does not match the client_id selector storefront.* of every subscription");
             assertThat(run(broker.directory(), clients.formatted("console")))
                     .contains("do not push: billing. Likely reason: first push still due");
         }

@@ -38,7 +38,8 @@ public final class ProxyVariables {
             return Optional.empty();
         }
         return Optional.of(name + " is set, but the JVM ignores it. A proxy applies to the whole JVM, including its"
-                + " OAuth requests, except for the hosts in -Dhttp.nonProxyHosts. If the endpoint requires the proxy, set"
-                + " that JVM option together with -D" + scheme + ".proxyHost and -D" + scheme + ".proxyPort");
+                + " OAuth requests, except for the hosts in -Dhttp.nonProxyHosts. If the endpoint requires the proxy, add"
+                + " the hosts that must bypass it to that list, and set the JVM options -D" + scheme
+                + ".proxyHost and -D" + scheme + ".proxyPort");
     }
 }

@@ -24,10 +24,10 @@ import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.ClientAttribute;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.MatchSelector;
-import dev.clienttelemetry.core.subscription.Subscription;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -147,18 +147,24 @@ public final class ClientsCommand implements Callable<Integer> {
                 + ApplicationRow.NOT_PUSHING_REASONS + ".";
     }
 
+    /** Kafka does not say which software a member uses, so a subscription without this selector may still match it. */
     private static Optional<String> excludingSelector(List<Member> members, SubscriptionSet subscriptions) {
-        for (Subscription subscription : subscriptions.subscriptions()) {
-            for (MatchSelector selector : subscription.match()) {
-                if (selector.attribute() != ClientAttribute.CLIENT_ID) {
-                    continue;
-                }
-                for (Member member : members) {
-                    if (!selector.matches(member.clientId())) {
-                        return Optional.of("the subscription " + Quoted.text(subscription.name())
-                                + " has the client_id selector " + Quoted.text(selector.regex())
-                                + ", which does not match " + Quoted.text(member.clientId()));
-                    }
+        Map<MatchSelector, List<String>> namesBySelector = new LinkedHashMap<>();
+        subscriptions.subscriptions().forEach(subscription -> subscription.match().stream()
+                .filter(selector -> selector.attribute() == ClientAttribute.CLIENT_ID)
+                .forEach(selector -> namesBySelector
+                        .computeIfAbsent(selector, absent -> new ArrayList<>())
+                        .add(subscription.name())));
+        for (Map.Entry<MatchSelector, List<String>> entry : namesBySelector.entrySet()) {
+            for (Member member : members) {
+                if (!entry.getKey().matches(member.clientId())) {
+                    String scope = entry.getValue().size()
+                                    == subscriptions.subscriptions().size()
+                            ? "every subscription"
+                            : Quoted.text(String.join(", ", entry.getValue()))
+                                    + ", which matters only if no other subscription covers the client's software and version";
+                    return Optional.of(Quoted.text(member.clientId()) + " does not match the client_id selector "
+                            + Quoted.text(entry.getKey().regex()) + " of " + scope);
                 }
             }
         }

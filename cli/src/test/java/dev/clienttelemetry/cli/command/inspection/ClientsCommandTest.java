@@ -71,11 +71,12 @@ class ClientsCommandTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "client_id=checkout.*; the subscription pilot has the client_id selector checkout.*, which does not match billing-0",
-                "client_id=billing.*; first push still due",
-                "client_software_name=kgo; first push still due"
+                "client_id=checkout.*; client_id=checkout.*; billing-0 does not match the client_id selector checkout.* of every subscription.",
+                "client_software_name=kgo; client_id=legacy.*; billing-0 does not match the client_id selector legacy.* of opt-in, which matters only if",
+                "client_id=billing.*; client_id=billing.*; first push still due",
+                "client_software_name=kgo; client_software_name=dekaf; first push still due"
             })
-    void namesASelectorFirstIfItExcludesAMemberThatDoesNotPush(String match, String firstReason) {
+    void namesASelectorFirstIfItExcludesAMemberThatDoesNotPush(String match, String optInMatch, String firstReason) {
         long nowMs = 1_800_000_000_000L;
         FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         fleet.add(push(1, "checkout", "4.4.0", nowMs));
@@ -83,8 +84,11 @@ class ClientsCommandTest {
                 .topic("orders", "id", 10)
                 .group("billing", "orders", List.of("a"), 10)
                 .at(nowMs));
-        SubscriptionSet subscriptions =
-                SubscriptionSet.EMPTY.with(Map.of("pilot", Map.of("metrics", "org.", "match", match)));
+        SubscriptionSet subscriptions = SubscriptionSet.EMPTY.with(Map.of(
+                "main",
+                Map.of("metrics", "org.", "match", match),
+                "opt-in",
+                Map.of("metrics", "org.", "match", optInMatch)));
 
         List<String> lines = ClientsCommand.text(
                 new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs), () -> subscriptions);
