@@ -119,7 +119,9 @@ public final class ClientsCommand implements Callable<Integer> {
                 lines.addAll(silentInstances(view, new Software(row.softwareName(), row.softwareVersion()), tables));
             }
         }
-        List<Member> members = view.snapshot().applications().values().stream()
+        List<Member> members = view.applications().stream()
+                .map(row -> new ApplicationId(row.application(), row.principal()))
+                .map(view.snapshot().applications()::get)
                 .flatMap(application -> view.membersNotPushing(application).stream())
                 .toList();
         if (!members.isEmpty() && view.snapshot().coverage().topic().failure() == null) {
@@ -138,7 +140,7 @@ public final class ClientsCommand implements Callable<Integer> {
     /** Names the members' applications and the likely reasons, beginning with a selector that excludes a member. */
     private static String notPushing(List<Member> members, SubscriptionSet subscriptions) {
         List<ApplicationId> applications =
-                members.stream().map(Member::application).distinct().sorted().toList();
+                members.stream().map(Member::application).distinct().toList();
         return "Applications with group members that do not push: " + TerminalTables.names(applications, MAX_NAMES)
                 + ". Likely reason: "
                 + excludingSelector(members, subscriptions)
@@ -156,19 +158,23 @@ public final class ClientsCommand implements Callable<Integer> {
                         .computeIfAbsent(selector, absent -> new ArrayList<>())
                         .add(subscription.name())));
         for (Map.Entry<MatchSelector, List<String>> entry : namesBySelector.entrySet()) {
+            MatchSelector selector = entry.getKey();
             for (Member member : members) {
-                if (!entry.getKey().matches(member.clientId())) {
-                    String scope = entry.getValue().size()
-                                    == subscriptions.subscriptions().size()
-                            ? "every subscription"
-                            : Quoted.text(String.join(", ", entry.getValue()))
-                                    + ", which matters only if no other subscription covers the client's software and version";
+                if (!selector.matches(member.clientId())) {
                     return Optional.of(Quoted.text(member.clientId()) + " does not match the client_id selector "
-                            + Quoted.text(entry.getKey().regex()) + " of " + scope);
+                            + Quoted.text(selector.regex()) + " of " + describe(entry.getValue(), subscriptions));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Describes the subscriptions that have an excluding selector. */
+    private static String describe(List<String> names, SubscriptionSet all) {
+        return names.size() == all.subscriptions().size()
+                ? "every subscription"
+                : Quoted.text(String.join(", ", names))
+                        + ", which matters only if no other subscription covers the client's software and version";
     }
 
     /**

@@ -97,6 +97,26 @@ class ClientsCommandTest {
                 .contains("do not push: billing. Likely reason: " + firstReason, "enable.metrics.push=false");
     }
 
+    @Test
+    void listsTheApplicationsThatDoNotPushWorstFirst() {
+        long nowMs = 1_800_000_000_000L;
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        fleet.add(push(1, "checkout", "4.4.0", nowMs));
+        fleet.add(new Samples()
+                .topic("orders", "id", 100)
+                .group("audit", "orders", List.of("a"), 100)
+                .group("billing", "orders", List.of("b"), 10)
+                .group("cache", "orders", List.of("c"), 90)
+                .at(nowMs));
+
+        List<String> lines = ClientsCommand.text(
+                new FleetView(fleet.snapshot(nowMs), List.of()),
+                new TerminalTables(1000, nowMs),
+                () -> SubscriptionSet.EMPTY);
+
+        assertThat(String.join(" ", lines)).containsSubsequence("do not push:", "billing", "cache", "audit");
+    }
+
     private static TopicRecord push(int instance, String clientId, String version, long timeMs) {
         return Records.of(instance, clientId)
                 .with(Label.CLIENT_SOFTWARE_VERSION, version)
