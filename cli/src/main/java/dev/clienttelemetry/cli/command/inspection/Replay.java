@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Replays a recording through a doctor, and collects every finding that was open at any time. */
 final class Replay {
+    /** The placeholder in printed commands, because a recording does not contain the name of the telemetry topic. */
+    private static final String UNKNOWN_TOPIC = "TOPIC";
+
     private final Doctor doctor;
     private final List<Finding> resolved = new ArrayList<>();
     private final Map<String, RuntimeException> errors = new LinkedHashMap<>();
@@ -77,7 +80,7 @@ final class Replay {
             doctor.restore(playback.start().state());
         }
         FleetHistory fleet = new FleetHistory(
-                FleetSettings.of(Duration.ofMillis(playback.start().windowMs())));
+                FleetSettings.of(Duration.ofMillis(playback.start().windowMs())).withTopic(UNKNOWN_TOPIC));
         ExaminationLoop loop = new ExaminationLoop(doctor).follow(fleet);
         return playback.play(fleet::add, timeMs -> examine(loop, fleet.snapshot(timeMs)));
     }

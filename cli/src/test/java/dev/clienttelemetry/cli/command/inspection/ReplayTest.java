@@ -15,6 +15,7 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.history.Samples;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.recording.Recording;
@@ -136,6 +137,17 @@ class ReplayTest {
 
         assertThat(run.exitCode()).isEqualTo(2);
         assertThat(run.err()).endsWith(": " + ExceptionText.text(new NoSuchFileException(file.toString())) + "\n");
+    }
+
+    @Test
+    void doesNotGuessTheNameOfATopicThatWasDenied() throws IOException {
+        Path file = Recordings.write(
+                directory.resolve("denied"),
+                List.of(
+                        new TopicStatus(START_MS, 0, 0, new CoverageGap(CoverageGap.Kind.DENIED, "Denied.")),
+                        new Samples().at(START_MS)));
+
+        assertThat(replay(file, "--format", "json").out()).contains("--topic TOPIC");
     }
 
     @Test
