@@ -37,20 +37,20 @@ public enum SetupStep {
             "client.telemetry.exporters=otlp,topic"),
     SUBSCRIPTION(
             "No client is pushing. After an installation or a new subscription, the first push can take about five"
-                    + " minutes. If none arrives, restart Java clients that connected before the plugin was installed."
+                    + " minutes."
                     + SetupStep.CHECK_SUBSCRIPTIONS,
             "client-metrics export --bootstrap-server BROKER"),
     SUBSCRIPTION_OR_EXPORTER(
             "The telemetry topic has no recent records. After an installation or a new subscription, the first push can"
                     + " take about five minutes. If none arrives, check that client.telemetry.exporters on the brokers"
-                    + " contains 'topic', and look for the plugin's warnings in the broker's log. Then restart Java"
-                    + " clients that connected before the plugin was installed."
+                    + " contains 'topic', and look for the plugin's warnings in the broker's log."
                     + SetupStep.CHECK_SUBSCRIPTIONS,
             SUBSCRIPTION.command);
 
     private static final String CHECK_SUBSCRIPTIONS = " Clients also need a matching subscription, which normally comes"
             + " from the brokers' file client-metrics.yaml. If there is none, the pushes may have been stopped on"
-            + " purpose. This command shows the cluster's subscriptions, and changes nothing:";
+            + " purpose. If there is one and still no push arrives, restart Java clients that connected before the plugin"
+            + " was installed. This command shows the cluster's subscriptions, and changes nothing:";
 
     private final String message;
     private final String command;

@@ -205,7 +205,12 @@ class OverviewTest {
         story.group("billing", steady());
 
         assertThat(viewAt(30).page("").select("#setup").text())
-                .containsSubsequence("waiting for clients", "five minutes", "on purpose", "client-metrics export")
+                .containsSubsequence(
+                        "waiting for clients",
+                        "five minutes",
+                        "on purpose",
+                        "restart Java clients",
+                        "client-metrics export")
                 .doesNotContain("missing", "apply");
     }
 
