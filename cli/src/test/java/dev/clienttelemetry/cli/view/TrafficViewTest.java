@@ -85,6 +85,7 @@ class TrafficViewTest {
                 "consumer | 10.2.0.5  | ' az2 '    | fetches-from-other-zones | Set replica.selector.class",
                 "consumer | 127.0.0.1 | az2        | fetches-from-other-zones | replica in az2",
                 "share    | 10.2.0.5  | ''         | fetches-from-other-zones | always fetch from partition leaders",
+                "share    | 10.2.0.5  | ''         | fetches-from-other-zones | codec that every consumer supports",
                 "share    | 127.0.0.1 | ''         | no-rack | zone is unknown",
                 "producer | 127.0.0.1 | ''         | no-rack | --zones",
                 "producer | 10.2.0.5  | az1        | rack-differs-from-file | Correct the setting or the file",
@@ -118,7 +119,8 @@ class TrafficViewTest {
     void recommendsCompressionOnlyIfThereIsNone(double ratio, boolean recommended) {
         fleet.producer("shop", 1e3, 1e3, 1e3).rack("az1").gauge(Signal.COMPRESSION_RATE.metric(), ratio);
 
-        assertThat(view().rows().get(0).advice().contains("compression.type")).isEqualTo(recommended);
+        assertThat(view().rows().get(0).advice().contains("compression.type to a codec that every consumer supports"))
+                .isEqualTo(recommended);
     }
 
     @Test

@@ -20,6 +20,7 @@ class ConfigurationAdviceTest {
     @CsvSource({
         "RECORDS_SENT=+6060; PRODUCER_REQUESTS=+3031, records-not-batched, 101 records/s, linger.ms",
         "COMPRESSION_RATE=1; PRODUCER_BYTES=+66e6, no-compression, 1.1 MB/s, compression.type",
+        "COMPRESSION_RATE=1; PRODUCER_BYTES=+66e6, no-compression, 1.1 MB/s, First check that every consumer",
         "FETCH_THROTTLE=1, throttled-by-quota, each fetch by 1 ms, consumer_byte_rate",
         "FETCH_THROTTLE=1, throttled-by-quota, each fetch by 1 ms, quota plugin",
         "SHARE_THROTTLE=7, throttled-by-quota, each fetch by 7 ms, consumer_byte_rate"

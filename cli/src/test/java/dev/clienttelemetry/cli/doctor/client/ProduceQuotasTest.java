@@ -107,7 +107,7 @@ class ProduceQuotasTest {
                 .extracting(Finding::subject, Finding::application, Finding::clientIds, Finding::since)
                 .containsExactly(subject, "billing", List.of("billing"), Scene.instant(0));
         assertThat(finding.evidence()).contains("by 3,000 ms", "do not show this delay");
-        assertThat(finding.remedy()).contains("producer_byte_rate");
+        assertThat(finding.remedy()).contains("producer_byte_rate", "codec that every consumer supports");
     }
 
     @Test

@@ -220,6 +220,7 @@ class SendErrorsTest {
                 .pushes(8, "RECORD_ERRORS=0 1; RECORD_SIZE_MAX=2e6; BUFFER_WAIT_NS=+50e9; QUEUE_TIME=20000");
 
         assertThat(scene.verdicts(420)).isEqualTo("warning producer-buffer-short");
+        assertThat(scene.only(420).remedy()).contains("if every consumer supports the codec");
     }
 
     @ParameterizedTest
