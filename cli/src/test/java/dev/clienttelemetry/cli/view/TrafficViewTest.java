@@ -119,8 +119,10 @@ class TrafficViewTest {
     void recommendsCompressionOnlyIfThereIsNone(double ratio, boolean recommended) {
         fleet.producer("shop", 1e3, 1e3, 1e3).rack("az1").gauge(Signal.COMPRESSION_RATE.metric(), ratio);
 
-        assertThat(view().rows().get(0).advice().contains("compression.type to a codec that every consumer supports"))
-                .isEqualTo(recommended);
+        String advice = view().rows().get(0).advice();
+
+        assertThat(advice.contains("compression.type")).isEqualTo(recommended);
+        assertThat(advice.contains("codec that every consumer supports")).isEqualTo(recommended);
     }
 
     @Test
