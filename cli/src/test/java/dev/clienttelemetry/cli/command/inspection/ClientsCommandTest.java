@@ -77,21 +77,14 @@ class ClientsCommandTest {
                 "client_software_name=kgo; client_software_name=dekaf; first push still due"
             })
     void namesASelectorFirstIfItExcludesAMemberThatDoesNotPush(String match, String optInMatch, String firstReason) {
-        long nowMs = 1_800_000_000_000L;
-        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        fleet.add(push(1, "checkout", "4.4.0", nowMs));
-        fleet.add(new Samples()
-                .topic("orders", "id", 10)
-                .group("billing", "orders", List.of("a"), 10)
-                .at(nowMs));
+        Samples groups = new Samples().topic("orders", "id", 10).group("billing", "orders", List.of("a"), 10);
         SubscriptionSet subscriptions = SubscriptionSet.EMPTY.with(Map.of(
                 "main",
                 Map.of("metrics", "org.", "match", match),
                 "opt-in",
                 Map.of("metrics", "org.", "match", optInMatch)));
 
-        List<String> lines = ClientsCommand.text(
-                new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs), () -> subscriptions);
+        List<String> lines = textWhileOnlyCheckoutPushes(groups, subscriptions);
 
         assertThat(String.join(" ", lines).replaceAll(" +", " "))
                 .contains("do not push: billing. Likely reason: " + firstReason, "enable.metrics.push=false");
@@ -99,22 +92,24 @@ class ClientsCommandTest {
 
     @Test
     void listsTheApplicationsThatDoNotPushWorstFirst() {
-        long nowMs = 1_800_000_000_000L;
-        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        fleet.add(push(1, "checkout", "4.4.0", nowMs));
-        fleet.add(new Samples()
+        Samples groups = new Samples()
                 .topic("orders", "id", 100)
                 .group("audit", "orders", List.of("a"), 100)
                 .group("billing", "orders", List.of("b"), 10)
-                .group("cache", "orders", List.of("c"), 90)
-                .at(nowMs));
+                .group("cache", "orders", List.of("c"), 90);
 
-        List<String> lines = ClientsCommand.text(
-                new FleetView(fleet.snapshot(nowMs), List.of()),
-                new TerminalTables(1000, nowMs),
-                () -> SubscriptionSet.EMPTY);
+        List<String> lines = textWhileOnlyCheckoutPushes(groups, SubscriptionSet.EMPTY);
 
         assertThat(String.join(" ", lines)).containsSubsequence("do not push:", "billing", "cache", "audit");
+    }
+
+    private static List<String> textWhileOnlyCheckoutPushes(Samples groups, SubscriptionSet subscriptions) {
+        long nowMs = 1_800_000_000_000L;
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        fleet.add(push(1, "checkout", "4.4.0", nowMs));
+        fleet.add(groups.at(nowMs));
+        return ClientsCommand.text(
+                new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs), () -> subscriptions);
     }
 
     private static TopicRecord push(int instance, String clientId, String version, long timeMs) {
