@@ -141,13 +141,14 @@ public final class ClientSettings {
     }
 
     static ConnectionFailure failure(PluginClient kind, Map<String, Object> settings, ListenerProbe probe) {
-        return new ConnectionFailure(
-                        ConfigText.of(settings.get(BOOTSTRAP_SERVERS)),
-                        ConfigText.of(settings.getOrDefault(SECURITY_PROTOCOL, "PLAINTEXT")),
-                        key -> kind.prefix() + key,
-                        kind.permission(),
-                        probe)
-                .withTlsDiagnosis(failure -> KeyStoreExpiry.explain(failure, kind, settings));
+        ConnectionFailure failure = new ConnectionFailure(
+                ConfigText.of(settings.get(BOOTSTRAP_SERVERS)),
+                ConfigText.of(settings.getOrDefault(SECURITY_PROTOCOL, "PLAINTEXT")),
+                key -> kind.prefix() + key,
+                kind.permission(),
+                probe);
+        failure.addTlsDiagnosis(cause -> KeyStoreExpiry.explain(cause, kind, settings));
+        return failure;
     }
 
     private Map<String, Object> derive(String clientId) {

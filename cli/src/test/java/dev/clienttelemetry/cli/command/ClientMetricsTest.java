@@ -296,17 +296,14 @@ class ClientMetricsTest {
     }
 
     @Test
-    void explainsATlsConnectionToAPlaintextListener() throws Exception {
-        try (Listener listener = new Listener(new ServerSocket(0))) {
+    void aListenerThatClosesIsNotMistakenForAPlaintextListener() throws Exception {
+        try (CannedListener listener = new CannedListener(Response.NONE)) {
             Run run = impatiently("security.protocol=SSL\n", listener.address());
             assertThat(run.exitCode).isEqualTo(3);
             assertThat(run.err)
-                    .contains(listener.address() + " does not speak TLS, and the security protocol is SSL.")
-                    .contains("Set security.protocol in --command-config to PLAINTEXT or SASL_PLAINTEXT.");
-            Run silent = impatiently("", listener.address());
-            assertThat(silent.err)
-                    .contains("Cannot reach the cluster at " + listener.address() + ": it accepts connections")
-                    .contains("The security protocol is PLAINTEXT. Check that");
+                    .contains(
+                            "Cannot reach the cluster at " + listener.address() + ": it accepts connections but closes")
+                    .doesNotContain("security.protocol");
         }
     }
 

@@ -186,9 +186,8 @@ class ClientMetricsCliIT {
         String controller =
                 cluster.node(1).properties().get("controller.quorum.voters").replace("1@", "");
         assertThat(failure(controller, ""))
-                .startsWith("The cluster does not support subscriptions. ")
-                .contains(", and " + controller + " must be a broker, not a controller (")
-                .hasLineCount(1);
+                .isEqualTo("Cannot reach the cluster at " + controller + ": this is the listener of a controller. Put a"
+                        + " broker's address in --bootstrap-server.\n");
         Files.writeString(dir.resolve("impatient"), "default.api.timeout.ms=1500\nrequest.timeout.ms=1000\n");
         String[] refused = {"export", "--bootstrap-server", "localhost:1", "--command-config", "impatient", "--verbose"
         };

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * report only a timeout if a connection is refused or if the listener has a different security protocol. Thread-safe.
  */
 public final class ListenerProbe {
-    private static final int MAX_ADDRESSES = 3;
+    static final int MAX_ADDRESSES = 3;
     /** The operating system accepts a connection even for a busy server, so only a host that is down takes longer. */
     private static final long MAX_CONNECT_MS = 1_000;
     /**
@@ -72,7 +72,20 @@ public final class ListenerProbe {
      * @param listener what listens there
      * @param problem why there is no connection; empty if there is one
      */
-    record Found(String address, Listener listener, String problem) {}
+    record Found(String address, Listener listener, String problem) {
+        boolean accepts() {
+            return problem.isEmpty();
+        }
+
+        String outcome() {
+            return switch (listener) {
+                case NONE, UNKNOWN_HOST -> problem;
+                case CLOSES -> "connection closed without a response";
+                case SILENT -> "connected, but no response";
+                case TLS, PLAINTEXT, NOT_KAFKA -> "it responds with another protocol";
+            };
+        }
+    }
 
     /**
      * Creates a probe.
@@ -127,7 +140,7 @@ public final class ListenerProbe {
         List<String> refused = new ArrayList<>();
         for (String address : addresses(bootstrapServers)) {
             Found found = hasPort(address) ? look(address, new byte[0]) : null;
-            if (found != null && found.problem().isEmpty()) {
+            if (found != null && found.accepts()) {
                 return null;
             }
             if (found != null && found.listener() == Listener.NONE) {
@@ -137,17 +150,27 @@ public final class ListenerProbe {
         return refused.isEmpty() ? null : String.join("; ", refused);
     }
 
+    /** Finds out what is listening at the first addresses. Addresses without a port are skipped. */
+    List<Found> look(String bootstrapServers, boolean tls) {
+        return addresses(bootstrapServers).stream()
+                .filter(ListenerProbe::hasPort)
+                .limit(MAX_ADDRESSES)
+                .map(address -> lookAt(address, tls))
+                .toList();
+    }
+
     /**
-     * Uses a TLS handshake to find out what is listening at the first addresses. Addresses without a port are skipped.
+     * Greets one address as a client with or without TLS would. If the listener closes the connection, it tries the other
+     * protocol, because a broker without TLS closes a handshake just as a tunnel without a backend does.
      */
-    List<Found> look(String bootstrapServers) {
-        List<Found> found = new ArrayList<>();
-        for (String address : addresses(bootstrapServers)) {
-            if (found.size() < MAX_ADDRESSES && hasPort(address)) {
-                found.add(look(address, clientHello(address)));
-            }
+    Found lookAt(String address, boolean tls) {
+        if (!hasPort(address)) {
+            return new Found(address, Listener.UNKNOWN_HOST, "invalid address");
         }
-        return found;
+        Found found = look(address, tls ? clientHello(address) : apiVersionsRequest());
+        return found.listener() == Listener.CLOSES
+                ? look(address, tls ? apiVersionsRequest() : clientHello(address))
+                : found;
     }
 
     private Found look(String address, byte[] greeting) {

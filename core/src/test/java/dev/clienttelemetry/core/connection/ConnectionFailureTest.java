@@ -5,9 +5,12 @@
 package dev.clienttelemetry.core.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.clienttelemetry.testing.broker.CannedListener;
+import dev.clienttelemetry.testing.broker.CannedListener.Response;
 import dev.clienttelemetry.testing.junit.RefusedConnection;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
@@ -19,12 +22,16 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.DisconnectException;
@@ -47,6 +54,7 @@ class ConnectionFailureTest {
     private static final String SERVERS = "b1";
 
     private static final String CANNOT_REACH = "Cannot reach the cluster at b1: ";
+    private static final TimeoutException TIMEOUT = new TimeoutException("No node");
 
     @TempDir
     private Path dir;
@@ -62,11 +70,18 @@ class ConnectionFailureTest {
                         new ClusterAuthorizationException("Cluster authorization failed."),
                         "Access is denied: Cluster authorization failed. The principal needs READ on it."),
                 Arguments.of(
-                        new SslAuthenticationException("SSL handshake failed", new IOException("no such name")),
+                        new SslAuthenticationException(
+                                "SSL handshake failed", new CertificateExpiredException("too old")),
                         CANNOT_REACH
-                                + "SSL handshake failed: no such name. Check my.ssl.truststore.location. The broker's"
-                                + " certificate must name this host. If brokers require a client certificate,"
-                                + " check that too."),
+                                + "SSL handshake failed: too old. Check my.ssl.truststore.location. If brokers require"
+                                + " a client certificate, check that too."),
+                Arguments.of(
+                        new SslAuthenticationException(
+                                "SSL handshake failed", new CertificateException("no such name")),
+                        CANNOT_REACH
+                                + "SSL handshake failed: no such name. A broker's certificate must name both the host"
+                                + " in my.bootstrap.servers and the advertised host, which is in the broker's"
+                                + " advertised.listeners."),
                 Arguments.of(
                         new SaslAuthenticationException("Authentication failed: Invalid username or password"),
                         "Cannot authenticate to b1: Authentication failed: Invalid username or password. Check"
@@ -155,25 +170,127 @@ class ConnectionFailureTest {
         }
     }
 
-    /** A broker that is stopping closes connections, which looks like a listener with another protocol. */
+    /** A tunnel without a backend, ZooKeeper and a broker that is stopping all close the connection. */
     @ParameterizedTest
-    @CsvSource({"SASL_PLAINTEXT", "SASL_SSL"})
-    void aSecurityProtocolThatHasWorkedIsNotQuestioned(String protocol) throws IOException {
-        try (ServerSocket server = new ServerSocket(0)) {
-            Thread listener = new Thread(() -> answer(server, new byte[0]));
-            listener.setDaemon(true);
-            listener.start();
-            ConnectionFailure failure = failure("localhost:" + server.getLocalPort(), protocol);
-            assertThat(failure.text(new TimeoutException("No node"))).contains("my.security.protocol");
+    @ValueSource(strings = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"})
+    void aClosedConnectionIsNotBlamedOnTheSecurityProtocol(String protocol) throws IOException {
+        try (CannedListener tunnel = new CannedListener(Response.NONE)) {
+            assertThat(failure("localhost:1," + tunnel.address(), protocol).text(TIMEOUT))
+                    .contains("closes them without a response", "may be restarting", "tunnel", "ZooKeeper")
+                    .doesNotContain("protocol", "PLAINTEXT");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SASL_PLAINTEXT, KAFKA", "SASL_SSL, TLS_ALERT"})
+    void aSecurityProtocolThatHasWorkedIsNotQuestioned(String protocol, Response response) throws IOException {
+        try (CannedListener broker = new CannedListener(response)) {
+            ConnectionFailure failure = failure(broker.address(), protocol);
+            assertThat(failure.text(TIMEOUT)).contains("my.security.protocol", "advertised.listeners");
 
             failure.settingsHaveWorked();
 
-            assertThat(failure.text(new TimeoutException("No node")))
-                    .contains("may be restarting")
-                    .doesNotContain("protocol");
+            assertThat(failure.text(TIMEOUT)).contains("may be restarting").doesNotContain("protocol");
             assertThat(failure.text(new SaslAuthenticationException("Invalid password")))
                     .contains("Check my.sasl.jaas.config");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PLAINTEXT, KAFKA, NONE, connection closed without a response",
+        "PLAINTEXT, KAFKA, HTTP, it responds with another protocol",
+        "PLAINTEXT, KAFKA, TLS_ALERT, it responds with another protocol",
+        "SASL_SSL, TLS_ALERT, NONE, connection closed without a response",
+        "SASL_SSL, TLS_ALERT, KAFKA, it responds with another protocol"
+    })
+    void namesTheFirstBrokerWhoseAdvertisedAddressFails(
+            String protocol, Response healthy, Response faulty, String outcome) throws IOException {
+        try (CannedListener first = new CannedListener(healthy);
+                CannedListener second = new CannedListener(faulty)) {
+            ConnectionFailure failure = failure(first.address(), protocol);
+            failure.addMetadataProbe(address -> List.of(node(1, first), node(2, second)));
+
+            assertThat(failure.text(TIMEOUT))
+                    .contains("broker 2 advertises " + second.address() + " (" + outcome + ")")
+                    .contains("advertised.listeners", "may also just be down")
+                    .doesNotContain("security.protocol");
+
+            second.respondWith(healthy);
+
+            assertThat(failure.text(TIMEOUT))
+                    .contains("may be restarting or overloaded")
+                    .doesNotContain("advertises", "security.protocol");
+        }
+    }
+
+    @Test
+    void anAdvertisedHostCannotForgeALine() throws IOException {
+        try (CannedListener broker = new CannedListener(Response.KAFKA)) {
+            ConnectionFailure failure = failure(broker.address(), null);
+            failure.addMetadataProbe(address -> List.of(new Node(1, "a\nERROR \033[2J" + "b".repeat(30_000), 9092)));
+
+            assertThat(failure.text(TIMEOUT))
+                    .contains("invalid address")
+                    .doesNotContain("\n", "\033")
+                    .hasSizeLessThan(1_000);
+        }
+    }
+
+    private static Node node(int id, CannedListener listener) {
+        return new Node(id, "localhost", BootstrapAddress.port(listener.address()));
+    }
+
+    @Test
+    void aMissingMechanismIsNamedInsteadOfKerberosAlone() {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "security.protocol", "SASL_SSL", "sasl.jaas.config", PLAIN + " required username=u password=s3cret;"));
+        assertThat(textOfKafka(settings))
+                .contains("Set my.sasl.mechanism to", "PLAIN", "my.sasl.kerberos.service.name");
+
+        settings.put("sasl.mechanism", "PLAIN");
+
+        assertThatKafkaAccepts(settings);
+    }
+
+    @Test
+    void theCredentialsOfLibrdkafkaAreAnsweredWithAJaasConfigThatKafkaAccepts() {
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "security.protocol",
+                "SASL_SSL",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.username",
+                "u",
+                "sasl.password",
+                "s3cret"));
+        String text = textOfKafka(settings);
+        assertThat(text).contains("sasl.username", "Set my.sasl.jaas.config", "replace plain.Plain with scram.Scram");
+        String jaas = text.substring(text.indexOf("org.apache."), text.lastIndexOf(';') + 1);
+
+        settings.put("sasl.jaas.config", jaas);
+        assertThatKafkaAccepts(settings);
+
+        settings.put("sasl.mechanism", "SCRAM-SHA-512");
+        settings.put("sasl.jaas.config", jaas.replace("plain.Plain", "scram.Scram"));
+        assertThatKafkaAccepts(settings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sasl.jaas.config, com.example.iam.Login required;",
+        "sasl.client.callback.handler.class, com.example.iam.Login",
+        "sasl.login.callback.handler.class, com.example.iam.Login"
+    })
+    void aMissingClassIsReportedWithTheClassPath(String key, String value) {
+        assertThat(textOfKafka(Map.of("security.protocol", "SASL_SSL", "sasl.mechanism", "IAM", key, value)))
+                .contains("com.example.iam.Login", "CLASSPATH");
+    }
+
+    private static void assertThatKafkaAccepts(Map<String, String> own) {
+        Map<String, Object> settings = new HashMap<>(own);
+        settings.put("bootstrap.servers", "localhost:1");
+        assertThatNoException().isThrownBy(() -> Admin.create(settings).close(Duration.ZERO));
     }
 
     private static void answer(ServerSocket server, byte[] response) {

@@ -92,11 +92,21 @@ public final class Certificates {
 
     /** Returns TLS settings like {@link #serverTls}, with a certificate that is valid only for the given host. */
     public ReceiverTls serverTlsFor(String host) throws IOException, GeneralSecurityException {
-        HeldCertificate issued = builder(host)
-                .addSubjectAlternativeName(host)
-                .signedBy(authority)
-                .build();
-        return ReceiverTls.server(keyStore("receiver", issued), password());
+        return ReceiverTls.server(keyStoreOnlyFor(host), password());
+    }
+
+    /** Returns a PKCS#12 file with a certificate that is valid only for the given host. */
+    public Path keyStoreFor(String host) throws IOException {
+        return write(keyStoreOnlyFor(host), host + ".p12");
+    }
+
+    private KeyStore keyStoreOnlyFor(String host) throws IOException {
+        return keyStore(
+                host,
+                builder(host)
+                        .addSubjectAlternativeName(host)
+                        .signedBy(authority)
+                        .build());
     }
 
     /** Returns TLS settings for a receiver that requires a client certificate from this authority. */

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.command.option;
 
 import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.connection.KerberosCredentials;
+import dev.clienttelemetry.cli.source.connection.MetadataProbe;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.NearestName;
@@ -46,6 +47,8 @@ public final class ClusterOptions {
     private static final int NO_LISTENER_TIMEOUT_MS = 6_000;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+    /** After a failure, an exact explanation is worth a longer wait. */
+    private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(2);
     /** The process that writes to the pipe may ask the user for a password. */
     private static final Duration CONFIG_TIMEOUT = Duration.ofMinutes(2);
 
@@ -84,7 +87,7 @@ public final class ClusterOptions {
     private boolean unusedVerbose;
 
     /** The content of --command-config, which is kept because a pipe can be read only once. */
-    private @Nullable Map<String, String> fileSettings;
+    private CommandConfig.@Nullable Content fileContent;
 
     public boolean isGiven() {
         return bootstrapServer != null || commandConfig != null;
@@ -103,9 +106,8 @@ public final class ClusterOptions {
 
     public ClusterSubscriptions open() throws ClusterException {
         Map<String, Object> settings = settings();
-        AdminClientConfig effective = validated(settings);
         ConnectionFailure failure =
-                failure(effective, "DESCRIBE_CONFIGS on the cluster, and ALTER_CONFIGS to apply subscriptions");
+                failure(settings, "DESCRIBE_CONFIGS on the cluster, and ALTER_CONFIGS to apply subscriptions");
         try {
             return new AdminClusterSubscriptions(Admin.create(settings), failure);
         } catch (KafkaException e) {
@@ -116,7 +118,7 @@ public final class ClusterOptions {
     /** Checks the settings, and returns a connection for a source. The cluster need not be reachable yet. */
     public Connection connection() throws ClusterException {
         Map<String, Object> settings = settings();
-        ConnectionFailure failure = failure(validated(settings), "the permissions that installation.md lists");
+        ConnectionFailure failure = failure(settings, "the permissions that installation.md lists");
         try {
             Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
@@ -191,17 +193,21 @@ public final class ClusterOptions {
         }
     }
 
-    private ConnectionFailure failure(AdminClientConfig effective, String permission) throws ClusterException {
+    private ConnectionFailure failure(Map<String, Object> settings, String permission) throws ClusterException {
+        AdminClientConfig effective = validated(settings);
         String bootstrap = String.join(",", effective.getList(BOOTSTRAP));
         String protocol = effective.getString("security.protocol");
-        ConnectionFailure failure = failure(bootstrap, protocol, permission);
-        Optional<String> wrongProtocol = failure.wrongProtocol();
+        Optional<String> wrongProtocol =
+                failure(bootstrap, protocol, permission).wrongProtocol();
         if (wrongProtocol.isPresent()) {
             throw new ClusterException(wrongProtocol.get(), null);
         }
-        return KerberosCredentials.of(effective.originals())
-                .map(credentials -> failure.withKerberos(credentials::probe, credentials.keytab()))
-                .orElse(failure);
+        ConnectionFailure failure = new ConnectionFailure(
+                bootstrap, protocol, this::settingName, permission, new ListenerProbe(DIAGNOSIS_TIMEOUT));
+        failure.addMetadataProbe(new MetadataProbe(settings, System::nanoTime)::brokers);
+        KerberosCredentials.of(effective.originals())
+                .ifPresent(credentials -> failure.addKerberos(credentials::probe, credentials.keytab()));
+        return failure;
     }
 
     private ConnectionFailure failure(String bootstrap, String protocol, String permission) {
@@ -210,6 +216,10 @@ public final class ClusterOptions {
     }
 
     private String settingName(String key) {
+        if (key.equals(SaslConfigs.SASL_JAAS_CONFIG) && fileContent != null && !fileContent.isAscii()) {
+            return key + " in --command-config (the file is not ASCII; to have it read as Kafka's own tools read it,"
+                    + " write each byte above 127 as \\uXXXX, such as \\u00c3 for the byte c3)";
+        }
         return key.equals(BOOTSTRAP) && bootstrapServer != null ? "--bootstrap-server" : key + " in --command-config";
     }
 
@@ -226,11 +236,11 @@ public final class ClusterOptions {
         if (commandConfig == null) {
             return Map.of();
         }
-        if (fileSettings == null) {
-            fileSettings = new CommandConfig(commandConfig, CONFIG_TIMEOUT).read();
+        if (fileContent == null) {
+            fileContent = new CommandConfig(commandConfig, CONFIG_TIMEOUT).read();
         }
-        fileSettings.keySet().stream().sorted().forEach(this::rejectMisspelt);
-        return fileSettings;
+        fileContent.settings().keySet().stream().sorted().forEach(this::rejectMisspelt);
+        return fileContent.settings();
     }
 
     /**

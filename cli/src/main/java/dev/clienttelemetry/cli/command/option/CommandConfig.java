@@ -15,6 +15,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -34,6 +35,9 @@ final class CommandConfig {
     private final Duration timeout;
     private final String name;
 
+    /** The settings, which contain secrets, and whether the file means the same in every encoding. */
+    record Content(Map<String, String> settings, boolean isAscii) {}
+
     /**
      * Creates an instance without opening the file.
      *
@@ -47,11 +51,11 @@ final class CommandConfig {
     }
 
     /**
-     * Reads the settings. A pipe can be read only once.
+     * Reads the settings as UTF-8, or like Kafka's own tools as ISO-8859-1 if they are not valid UTF-8. A pipe can be read only once.
      *
      * @throws SettingsException if the file cannot be read; the message says why
      */
-    Map<String, String> read() {
+    Content read() {
         if (!Files.exists(file)) {
             throw new SettingsException(name + " does not exist");
         }
@@ -65,15 +69,22 @@ final class CommandConfig {
             if (bytes.length > MAX_BYTES) {
                 throw new SettingsException(name + " has more than " + MAX_BYTES + " bytes");
             }
-            properties.load(new StringReader(new String(ByteOrderMark.strip(bytes), StandardCharsets.UTF_8)));
+            String text = decoded(ByteOrderMark.strip(bytes));
+            properties.load(new StringReader(text));
+            Map<String, String> settings = new HashMap<>();
+            properties.stringPropertyNames().forEach(key -> settings.put(key, properties.getProperty(key)));
+            return new Content(settings, StandardCharsets.US_ASCII.newEncoder().canEncode(text));
         } catch (AccessDeniedException e) {
             throw new SettingsException(name + " cannot be read: permission denied");
         } catch (IOException | IllegalArgumentException e) {
             throw new SettingsException(name + " cannot be read: " + ExceptionText.text(e));
         }
-        Map<String, String> settings = new HashMap<>();
-        properties.stringPropertyNames().forEach(key -> settings.put(key, properties.getProperty(key)));
-        return settings;
+    }
+
+    private static String decoded(byte[] bytes) {
+        String utf8 = new String(bytes, StandardCharsets.UTF_8);
+        boolean valid = Arrays.equals(bytes, utf8.getBytes(StandardCharsets.UTF_8));
+        return valid ? utf8 : new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
     private byte[] bytes() throws IOException {

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.source.admin;
 
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.util.Collection;
@@ -129,7 +130,7 @@ public final class PartialResults {
 
     /** Returns whether a request failed because the broker lacks its API, or has only versions that are too old. */
     public static boolean isUnsupported(Throwable failure) {
-        return failure instanceof UnsupportedVersionException;
+        return failure instanceof UnsupportedVersionException && !ConnectionFailure.isController(failure);
     }
 
     void failed(String subject, Throwable failure) {

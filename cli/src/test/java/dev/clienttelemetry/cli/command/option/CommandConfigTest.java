@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.cli.source.connection.Connection;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +38,8 @@ class CommandConfigTest {
     @Test
     void readsAPipeToItsEnd() throws Exception {
         Path pipe = pipe();
-        CompletableFuture<Map<String, String>> read =
-                CompletableFuture.supplyAsync(() -> new CommandConfig(pipe, LONG).read());
+        CompletableFuture<Map<String, String>> read = CompletableFuture.supplyAsync(
+                () -> new CommandConfig(pipe, LONG).read().settings());
         try (OutputStream out = Files.newOutputStream(pipe)) {
             out.write("security.protocol=".getBytes(StandardCharsets.UTF_8));
             out.flush();
@@ -64,14 +66,34 @@ class CommandConfigTest {
         assertThatThrownBy(() -> new CommandConfig(Path.of("/dev/zero"), LONG).read())
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining("/dev/zero has more than 1048576 bytes");
-        assertThat(new CommandConfig(Path.of("/dev/null"), LONG).read()).isEmpty();
+        assertThat(new CommandConfig(Path.of("/dev/null"), LONG).read().settings())
+                .isEmpty();
     }
 
     @Test
     void ignoresAByteOrderMark() throws Exception {
         Path file = Files.writeString(dir.resolve("client.properties"), "\uFEFFsecurity.protocol=SSL");
 
-        assertThat(new CommandConfig(file, LONG).read()).isEqualTo(Map.of("security.protocol", "SSL"));
+        assertThat(new CommandConfig(file, LONG).read().settings()).isEqualTo(Map.of("security.protocol", "SSL"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, Bär€", "ISO-8859-1, Bär"})
+    void readsUtf8AndTheEncodingOfKafkasOwnTools(Charset charset, String password) throws Exception {
+        Path file = Files.writeString(dir.resolve("client.properties"), "ssl.key.password=" + password, charset);
+
+        assertThat(new CommandConfig(file, LONG).read().settings()).isEqualTo(Map.of("ssl.key.password", password));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Bär, true", "B\\u00e4r, false", "Bear, false"})
+    void aFailedLoginMentionsEscapesOnlyIfTheFileIsNotAscii(String password, boolean mentioned) throws Exception {
+        String text = connect("sasl.jaas.config=Module required password=" + password + ";")
+                .explanation()
+                .apply(new SaslAuthenticationException("Invalid password"));
+
+        assertThat(text)
+                .matches(".* Check sasl.jaas.config in --command-config" + (mentioned ? " .*\\\\uXXXX.*" : "\\."));
     }
 
     @ParameterizedTest
