@@ -9,7 +9,7 @@ import java.util.Locale;
 /** A setup step that is required before any push can reach the command line. */
 public enum SetupStep {
     CONNECTION(
-            "Cannot connect or authenticate to the cluster. Check --bootstrap-server and --command-config.",
+            "Cannot connect or authenticate to the cluster. This command tries the same with Kafka's own tool:",
             "kafka-broker-api-versions.sh --bootstrap-server BROKER --command-config FILE"),
     /**
      * Grants access only to the topic that was denied, and is therefore already closed. With

@@ -130,7 +130,7 @@ class ConnectionMistakesIT {
         assertThat(failure(command, listener, IMPATIENT + client(protocol)))
                 .contains("broker 1 advertises " + ADVERTISED.get(listener) + " (" + outcome + ")")
                 .contains("advertised.listeners", "may also just be down")
-                .doesNotContain("security.protocol");
+                .doesNotContain("security.protocol", "Check --");
     }
 
     @Test

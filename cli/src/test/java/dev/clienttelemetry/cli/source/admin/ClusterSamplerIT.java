@@ -298,7 +298,7 @@ class ClusterSamplerIT {
             assertThat(console.get("api/v1/findings"))
                     .contains(proxy.bootstrapServers().replace("localhost", ""), "may be restarting")
                     .doesNotContain("security.protocol");
-            assertThat(console.get("")).doesNotContain("Check --bootstrap-server");
+            assertThat(console.get("")).doesNotContain("Cannot connect or authenticate");
         }
     }
 
