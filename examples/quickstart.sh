@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Starts two Kafka brokers with the plugin, clients, an OTLP receiver and the console: quickstart.sh --help
 set -euo pipefail
+unset CDPATH
 
 examples=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" && pwd)
 name=quickstart

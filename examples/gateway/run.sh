@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Starts a Kafka broker without the plugin, a proxy with the gateway, clients and an OTLP receiver: run.sh --help
 set -euo pipefail
+unset CDPATH
 
 here=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" && pwd)
 examples=$(dirname "$here")

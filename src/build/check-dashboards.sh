@@ -4,6 +4,7 @@
 #
 # usage: check-dashboards.sh [WORK_DIRECTORY]
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../.."
 work=${1:-target/grafana-schema}
 mkdir -p "$work"

@@ -4,6 +4,7 @@
 #
 # usage: check-rules.sh DIRECTORY_OF_PROMTOOL
 set -euo pipefail
+unset CDPATH
 promtool=$(cd "$1" && pwd)/promtool
 cd "$(dirname "$0")/../.."
 

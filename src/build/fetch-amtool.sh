@@ -3,6 +3,7 @@
 #
 # usage: fetch-amtool.sh DIRECTORY
 set -euo pipefail
+unset CDPATH
 
 directory=$(mkdir -p "$1" && cd "$1" && pwd)
 amtool=$directory/root/usr/bin/amtool

@@ -4,6 +4,7 @@
 #
 # usage: fetch-confluent-kafka-python.sh DIRECTORY
 set -euo pipefail
+unset CDPATH
 
 version=2.14
 directory=$(mkdir -p "$1" && cd "$1" && pwd)/environment

@@ -4,6 +4,7 @@
 #
 # usage: fetch-docker-compose.sh DIRECTORY
 set -euo pipefail
+unset CDPATH
 
 version=5.5
 directory=$(mkdir -p "$1" && cd "$1" && pwd)/environment

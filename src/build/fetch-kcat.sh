@@ -4,6 +4,7 @@
 #
 # usage: fetch-kcat.sh DIRECTORY
 set -euo pipefail
+unset CDPATH
 
 directory=$(mkdir -p "$1" && cd "$1" && pwd)
 script=$directory/kcat

@@ -3,6 +3,7 @@
 #
 # usage: fetch-kustomize.sh DIRECTORY
 set -euo pipefail
+unset CDPATH
 
 version=5.8
 directory=$(mkdir -p "$1" && cd "$1" && pwd)/environment

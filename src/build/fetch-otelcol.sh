@@ -4,6 +4,7 @@
 #
 # usage: fetch-otelcol.sh DIRECTORY
 set -euo pipefail
+unset CDPATH
 
 directory=$(mkdir -p "$1" && cd "$1" && pwd)
 binary=$directory/otelcol

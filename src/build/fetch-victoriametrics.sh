@@ -4,6 +4,7 @@
 #
 # usage: fetch-victoriametrics.sh DIRECTORY
 set -euo pipefail
+unset CDPATH
 
 directory=$(mkdir -p "$1" && cd "$1" && pwd)
 binary=$directory/root/usr/bin/victoria-metrics

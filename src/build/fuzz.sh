@@ -9,6 +9,7 @@
 # New inputs are collected in WORK_DIRECTORY/corpus. "minimise" copies those that reach new code into the test
 # resources, one per line in hexadecimal. Inputs of more than 512 bytes are omitted.
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../.."
 
 target=PushFuzz

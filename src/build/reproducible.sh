@@ -4,6 +4,7 @@
 #
 # usage: src/build/reproducible.sh
 set -euo pipefail
+unset CDPATH
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 copy=$(mktemp -d)

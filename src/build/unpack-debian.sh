@@ -5,6 +5,7 @@
 #
 # usage: unpack-debian.sh DIRECTORY SUITE [--with-dependencies] PACKAGE...
 set -euo pipefail
+unset CDPATH
 
 directory=$(mkdir -p "$1" && cd "$1" && pwd)
 suite=$2

@@ -4,6 +4,7 @@
 #
 # usage: src/build/updates.sh
 set -euo pipefail
+unset CDPATH
 cd "$(dirname "$0")/../.."
 
 work=$(mktemp -d)
