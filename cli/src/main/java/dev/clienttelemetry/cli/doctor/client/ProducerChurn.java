@@ -86,7 +86,7 @@ final class ProducerChurn implements Check {
                     each -> finding.topic(each.name())
                             .evidence(singleUseIds(each) + " producer ids wrote only one record each."),
                     () -> finding.evidence(
-                            "'kafka-transactions.sh describe-producers' shows which topic they write to."));
+                            "The doctor has not found their topic. It searches only topics that it may read."));
         }
     }
 

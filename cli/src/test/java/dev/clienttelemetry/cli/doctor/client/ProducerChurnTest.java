@@ -90,7 +90,7 @@ class ProducerChurnTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, orders, 30 producer ids wrote only one record each", "29, , describe-producers"})
+    @CsvSource({"30, orders, 30 producer ids wrote only one record each", "29, , has not found their topic"})
     void idsWithOneRecordNameTheTopic(int count, String topic, String evidence) {
         ids(1, "0 60 120");
         singleUseIds(count);
