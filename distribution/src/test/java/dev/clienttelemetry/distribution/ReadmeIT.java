@@ -301,7 +301,7 @@ class ReadmeIT {
         return run(
                 broker.directory(),
                 printed.replaceAll("&#39;|&#x27;|&apos;", "'")
-                        .replaceAll("(?m)^client-metrics (.*)", CLIENT_METRICS + " $1 --command-config ADMIN_FILE")
+                        .replaceAll("(?m)^client-metrics", CLIENT_METRICS)
                         .replaceAll("(?m)^kafka-", "bin/kafka-")
                         .replace("BROKER", broker.bootstrapServer(SASL))
                         .replace("ADMIN_FILE", "admin.properties")

@@ -23,7 +23,7 @@ public enum SetupStep {
     UPGRADE(
             "The brokers do not support client telemetry. It needs Kafka 3.7 or later without ZooKeeper; do not install the"
                     + " plugin before that. Lag and offset-based findings work without the plugin:",
-            "client-metrics doctor --bootstrap-server BROKER"),
+            "client-metrics doctor --bootstrap-server BROKER --command-config FILE"),
     PLUGIN(
             "The brokers do not accept client telemetry. Copy the plugin's jar to libs/, append its class to"
                     + " metric.reporters in server.properties, and restart them (before Kafka 4.2 the class is"
@@ -39,7 +39,7 @@ public enum SetupStep {
             "No client is pushing. After an installation or a new subscription, the first push can take about five"
                     + " minutes."
                     + SetupStep.CHECK_SUBSCRIPTIONS,
-            "client-metrics export --bootstrap-server BROKER"),
+            "client-metrics export --bootstrap-server BROKER --command-config ADMIN_FILE"),
     SUBSCRIPTION_OR_EXPORTER(
             "The telemetry topic has no recent records. After an installation or a new subscription, the first push can"
                     + " take about five minutes. If none arrives, check that client.telemetry.exporters on the brokers"

@@ -24,6 +24,12 @@ class SetupStepTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void aCommandThatConnectsAlsoWorksOnASecuredCluster(SetupStep step) {
+        assertThat(step.command("telemetry")).doesNotContainPattern("--bootstrap-server (?!BROKER --command-config )");
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"SUBSCRIPTION", "SUBSCRIPTION_OR_EXPORTER"})
     void mentionsADeliberateStopBeforeItAdvisesARestart(SetupStep step) {
         assertThat(step.message()).containsPattern("on purpose.*restart").doesNotContainPattern("restart.*on purpose");

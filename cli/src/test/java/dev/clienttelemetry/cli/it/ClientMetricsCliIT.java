@@ -267,7 +267,17 @@ class ClientMetricsCliIT {
                             guest.replace("mechanism=PLAIN", "mechanism=SCRAM-SHA-256")
                                     .replace("plain.PlainLogin", "scram.ScramLogin")))
                     .contains("Cannot authenticate to " + sasl + ": ", "SCRAM-SHA-256");
-            assertThat(failure(sasl, guest)).contains("Access is denied", "DESCRIBE_CONFIGS", "ALTER_CONFIGS");
+            assertThat(failure(sasl, guest))
+                    .contains("Access is denied", "DESCRIBE_CONFIGS")
+                    .doesNotContain("ALTER_CONFIGS");
+            Files.writeString(dir.resolve("none.yaml"), "subscriptions: []\n");
+            assertThat(run("diff", "none.yaml", "--bootstrap-server", sasl, "--command-config", "settings")
+                            .err())
+                    .contains("Access is denied", "DESCRIBE_CONFIGS")
+                    .doesNotContain("ALTER_CONFIGS");
+            assertThat(run("apply", "none.yaml", "--bootstrap-server", sasl, "--command-config", "settings")
+                            .err())
+                    .contains("Access is denied", "DESCRIBE_CONFIGS", "ALTER_CONFIGS");
             Files.writeString(
                     dir.resolve("right"),
                     "security.protocol=SSL\nssl.truststore.location=" + keys + "\nssl.truststore.password=secret\n");

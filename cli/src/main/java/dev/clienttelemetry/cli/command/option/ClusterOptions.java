@@ -106,8 +106,8 @@ public final class ClusterOptions {
 
     public ClusterSubscriptions open() throws ClusterException {
         Map<String, Object> settings = settings();
-        ConnectionFailure failure =
-                failure(settings, "DESCRIBE_CONFIGS on the cluster, and ALTER_CONFIGS to apply subscriptions");
+        String toWrite = spec.name().equals("apply") ? ", and ALTER_CONFIGS to apply subscriptions" : "";
+        ConnectionFailure failure = failure(settings, "DESCRIBE_CONFIGS on the cluster" + toWrite);
         try {
             return new AdminClusterSubscriptions(Admin.create(settings), failure);
         } catch (KafkaException e) {
