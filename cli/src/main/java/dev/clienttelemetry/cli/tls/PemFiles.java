@@ -58,9 +58,8 @@ public record PemFiles(Path certificate, Path key) {
     public KeyStore load(Function<Path, FileContent> files) throws IOException {
         Matcher pem = PKCS8.matcher(new String(files.apply(key).bytes(), StandardCharsets.ISO_8859_1));
         if (!pem.find()) {
-            throw new IOException(key
-                    + " is not an unencrypted PKCS#8 key in PEM; convert it with: openssl pkcs8 -topk8 -nocrypt -in "
-                    + key);
+            throw new IOException(key + " is not an unencrypted PKCS#8 key in PEM; convert it with"
+                    + " 'openssl pkcs8 -topk8 -nocrypt -in FILE -out NEW_FILE', and use the new file");
         }
         Certificate[] chain = certificates(files.apply(certificate));
         try {

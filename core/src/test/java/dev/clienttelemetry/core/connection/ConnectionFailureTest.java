@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.testing.broker.CannedListener;
 import dev.clienttelemetry.testing.broker.CannedListener.Response;
 import dev.clienttelemetry.testing.junit.RefusedConnection;
+import dev.clienttelemetry.testing.product.OpenSsl;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,6 +41,7 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -359,6 +361,26 @@ class ConnectionFailureTest {
                         "ssl.keystore.key",
                         "-----BEGIN RSA PRIVATE KEY-----\ns3cretAA\n-----END RSA PRIVATE KEY-----")))
                 .contains("my.ssl.keystore.key", "PKCS#8");
+    }
+
+    @Test
+    @Tag("extended")
+    void kafkaLoadsAPemKeyAfterTheHintHasBeenFollowed(@TempDir Path keys) throws Exception {
+        Certificates.Identity client = new Certificates(keys).issue("client");
+        Path traditional = OpenSsl.traditional(client.key());
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "bootstrap.servers", "localhost:1",
+                "security.protocol", "SSL",
+                "ssl.keystore.type", "PEM",
+                "ssl.keystore.certificate.chain", Files.readString(client.certificate()),
+                "ssl.keystore.key", Files.readString(traditional),
+                "ssl.key.password", "s3cret"));
+        String hint = textOfKafka(settings);
+
+        settings.put("ssl.keystore.key", Files.readString(OpenSsl.follow(hint, traditional)));
+        settings.keySet().removeIf(key -> hint.contains("remove any my." + key));
+
+        Admin.create(new HashMap<String, Object>(settings)).close(Duration.ZERO);
     }
 
     @ParameterizedTest

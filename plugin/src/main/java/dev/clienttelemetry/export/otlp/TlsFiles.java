@@ -43,9 +43,9 @@ record TlsFiles(
         boolean usesTrusted,
         boolean usesKey) {
     private static final String CERTIFICATES = "the path of a readable file with X.509 certificates in PEM";
-    private static final String KEY = "the path of a readable file with only an unencrypted PKCS #8 key in PEM (openssl"
-            + " pkcs8 -topk8 -nocrypt). otel.exporter.otlp.client.certificate must contain the key's certificate"
-            + " first, followed by its issuers in order";
+    private static final String KEY = "the path of a readable file with only an unencrypted PKCS #8 key in PEM, as"
+            + " 'openssl pkcs8 -topk8 -nocrypt -in FILE -out NEW_FILE' writes it. otel.exporter.otlp.client.certificate"
+            + " must contain the key's certificate first, followed by its issuers in order";
 
     static TlsFiles parse(OtelProperties properties) {
         Optional<Path> validTrusted = properties.option("certificate", CERTIFICATES, TlsFiles::certificates);
