@@ -209,7 +209,8 @@ final class ResultPolicy {
             log.warn(
                     "slow",
                     () -> "Requests with " + item + " time out and are retried: " + result.detail()
-                            + ". Check the backend's load, or raise otel.exporter.otlp.timeout");
+                            + ". Check the backend's load, or raise otel.exporter.otlp.metrics.timeout if it is set,"
+                            + " and otherwise otel.exporter.otlp.timeout");
         }
         // If the backend is unreachable, that has already been logged.
         if (requested > 0 && exporter.reachability().state() == Reachability.State.REACHABLE) {

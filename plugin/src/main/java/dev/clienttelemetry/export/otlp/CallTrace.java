@@ -123,7 +123,8 @@ final class CallTrace extends EventListener {
      */
     ExportResult withProxyDetail(ExportResult result, OtlpSettings settings) {
         if (!(proxy.address() instanceof InetSocketAddress address)) {
-            return settings.proxyVariables()
+            return settings.properties()
+                    .proxyVariables()
                     .remedy(settings.url().isHttps())
                     .filter(remedy -> stage == Stage.CONNECTING)
                     .map(remedy -> result.withDetail(result.detail() + "; " + remedy))

@@ -96,7 +96,10 @@ final class GrpcTransport extends OtlpTransport {
                                     + secrets.hidden(Quoted.line(response.header("content-type")))
                                     + ", not in gRPC. If it speaks "
                                     + OtlpProtocol.HTTP_PROTOBUF.description()
-                                    + ", set otel.exporter.otlp.protocol=http/protobuf");
+                                    + ", set otel.exporter.otlp.protocol=http/protobuf"
+                                    + (settings().properties().hasMetricsKey("endpoint")
+                                            ? " and add /v1/metrics to otel.exporter.otlp.metrics.endpoint"
+                                            : ""));
         }
         int code = code(status);
         if (code != 0) {

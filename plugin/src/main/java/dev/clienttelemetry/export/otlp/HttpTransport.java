@@ -89,15 +89,27 @@ final class HttpTransport extends OtlpTransport {
                     Integer.toString(response.code()),
                     "HTTP " + response.code() + ": redirected to "
                             + (target == null
-                                    ? "an invalid URL"
-                                    : secrets.hidden(Quoted.line(OtlpSettings.shown(target))))
-                            + "; set otel.exporter.otlp.endpoint to that address");
+                                    ? "an invalid URL" + OtlpResponses.CHECK_ADDRESS
+                                    : redirect(target, secrets)));
         }
         return OtlpResponses.http(
                 response.code(),
                 response.header("retry-after"),
                 secrets.hidden(errorMessage(response)),
                 clock.instant());
+    }
+
+    /** Describes the target of a redirect, and recommends it only if it looks like an OTLP endpoint that has moved. */
+    private String redirect(HttpUrl target, KnownSecrets secrets) {
+        HttpUrl url = settings().url();
+        String shown = secrets.hidden(Quoted.line(OtlpSettings.shown(target)));
+        boolean newQuery = target.query() != null && !target.query().equals(url.query());
+        if (newQuery || target.equals(url) || !target.encodedPath().endsWith(OtlpSettings.HTTP_PATH)) {
+            return shown + ", perhaps a login page" + OtlpResponses.CHECK_CREDENTIALS + OtlpResponses.CHECK_ADDRESS;
+        }
+        String omitted = settings().properties().hasMetricsKey("endpoint") ? "\\?.*" : OtlpSettings.HTTP_PATH + "$";
+        return shown + "; if you trust that address, set otel.exporter.otlp.endpoint=" + shown.replaceFirst(omitted, "")
+                + " (keep any credentials and query of the old value)";
     }
 
     /**

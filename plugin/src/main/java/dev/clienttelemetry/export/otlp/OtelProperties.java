@@ -184,7 +184,19 @@ public final class OtelProperties {
      * @param parser throws any unchecked exception for an invalid value
      */
     <T> Optional<T> option(String name, String expected, Function<Setting, T> parser) {
-        return parse(METRICS + name, expected, parser).or(() -> parse(GENERAL + name, expected, parser));
+        String hint = withKeysInForce(expected);
+        return parse(METRICS + name, hint, parser).or(() -> parse(GENERAL + name, hint, parser));
+    }
+
+    /** Replaces each general key in a hint with the metrics-specific key if that is set, and so takes precedence. */
+    String withKeysInForce(String hint) {
+        return OPTIONS.stream()
+                .filter(this::hasMetricsKey)
+                .reduce(hint, (text, name) -> text.replace(GENERAL + name, METRICS + name));
+    }
+
+    boolean hasMetricsKey(String name) {
+        return settings.containsKey(METRICS + name);
     }
 
     /** Returns the path that an option names, even if the file is missing or invalid; null if there is none. */

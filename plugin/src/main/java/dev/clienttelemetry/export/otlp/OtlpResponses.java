@@ -62,7 +62,7 @@ final class OtlpResponses {
         "UNAUTHENTICATED"
     };
 
-    private static final String CHECK_CREDENTIALS =
+    static final String CHECK_CREDENTIALS =
             "; check the credentials in otel.exporter.otlp.headers or " + HeadersFile.KEY;
     static final String CHECK_ADDRESS =
             "; check host, port and path in otel.exporter.otlp.endpoint, and otel.exporter.otlp.protocol";

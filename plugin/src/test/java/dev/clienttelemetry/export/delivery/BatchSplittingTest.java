@@ -146,6 +146,24 @@ class BatchSplittingTest extends DeliveryFixture {
     }
 
     @Test
+    void theHintForRepeatedTimeoutsNamesTheKeyThatTakesPrecedence() {
+        push("a1");
+        stepAfter(LINGER_MS);
+        try (CapturedLog log = new CapturedLog()) {
+            for (int i = 0; i < 5; i++) {
+                requests.next().answer(TIMEOUT);
+                exporter.step();
+                stepAfter(10_000);
+            }
+
+            assertThat(log.lines())
+                    .anyMatch(
+                            line -> line.endsWith(
+                                    "raise otel.exporter.otlp.metrics.timeout if it is set, and otherwise otel.exporter.otlp.timeout"));
+        }
+    }
+
+    @Test
     void pushesThatAlwaysTimeOutExpireWithoutBlockingOthers() {
         // With the fixture's constant random number, the separate batches would get every turn.
         exporter = new DeliveryLoop(

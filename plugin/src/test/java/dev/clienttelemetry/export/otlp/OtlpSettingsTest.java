@@ -83,7 +83,7 @@ class OtlpSettingsTest {
                 "otel.exporter.otlp.endpoint | http://collector:99999 | must be a URL such as http://collector:4317",
                 "otel.exporter.otlp.endpoint | http://coll ector:4317 | must be a URL such as http://collector:4317",
                 "otel.exporter.otlp.endpoint | http://collector:4317/{x} | must be a URL such as http://collector:4317",
-                "otel.exporter.otlp.endpoint | http://collector:4317/v1/metrics | A path needs",
+                "otel.exporter.otlp.endpoint | http://collector:4317/v1/metrics | A path or a query needs",
                 "otel.exporter.otlp.metrics.endpoint | collector | must be a URL such as http://collector:4317",
                 "otel.exporter.otlp.protocol | http | must be grpc or http/protobuf",
                 "otel.exporter.otlp.protocol | http/json | must be grpc or",
