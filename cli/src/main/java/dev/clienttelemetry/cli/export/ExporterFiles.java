@@ -36,13 +36,13 @@ final class ExporterFiles {
     }
 
     private @Nullable Path find(ConfigProperties config, String signal, String option) {
-        String specific = "otel.exporter.otlp." + signal + "." + option;
-        String setting = config.getString(specific) != null ? specific : "otel.exporter.otlp." + option;
+        String setting = OtelSettings.keyInForce(config, signal, option);
         String file = config.getString(setting, "");
         if (file.isEmpty()) {
             return null;
         }
-        variables.add(setting.toUpperCase(Locale.ROOT).replace('.', '_'));
+        String variable = setting.toUpperCase(Locale.ROOT).replace('.', '_');
+        variables.add(System.getProperty(setting, "").isBlank() ? variable : "-D" + setting);
         return Path.of(file);
     }
 

@@ -31,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Exports metrics and the changes of findings with OpenTelemetry's SDK, which reads its standard settings. Only the
@@ -73,8 +72,9 @@ public final class OtlpExport implements AutoCloseable {
         sdkLog = new SdkLog(log);
         try {
             sdk = AutoConfiguredOpenTelemetrySdk.builder()
-                    .addPropertiesSupplier(() -> DEFAULTS)
-                    .addPropertiesSupplier(() -> settings)
+                    .addPropertiesCustomizer(config -> OtelSettings.normalized(
+                            List.of(DEFAULTS, settings, System.getenv(), System.getProperties())))
+                    .addPropertiesCustomizer(OtelSettings::basicAuthentication)
                     .addPropertiesCustomizer(this::overrides)
                     .addResourceCustomizer((resource, config) -> named(resource))
                     .addMeterProviderCustomizer((provider, config) -> provider.registerMetricProducer(gauges))
@@ -97,8 +97,8 @@ public final class OtlpExport implements AutoCloseable {
         overrides.put("otel.java.metrics.cardinality.limit", Integer.toString(Integer.MAX_VALUE));
         for (String signal : List.of("metrics", "logs")) {
             String exporter = "otel." + signal + ".exporter";
-            if (Stream.of(exporter, "otel.exporter.otlp.endpoint", "otel.exporter.otlp." + signal + ".endpoint")
-                    .allMatch(key -> config.getString(key, "").isBlank())) {
+            if (config.getString(exporter) == null
+                    && config.getString(OtelSettings.keyInForce(config, signal, "endpoint")) == null) {
                 overrides.put(exporter, "none");
             } else if (config.getString(exporter, "otlp").contains("otlp")) {
                 new ExporterFiles(config, signal).checkAtStart();

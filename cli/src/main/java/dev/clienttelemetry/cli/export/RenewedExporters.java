@@ -78,9 +78,7 @@ final class RenewedExporters {
 
     /** Limits the wait for a request, because the SDK's timeout does not end a write that is blocked on a full socket. */
     private static long maxWaitMs(ConfigProperties config, String signal) {
-        Duration timeout = config.getDuration(
-                "otel.exporter.otlp." + signal + ".timeout",
-                config.getDuration("otel.exporter.otlp.timeout", DEFAULT_TIMEOUT));
+        Duration timeout = config.getDuration(OtelSettings.keyInForce(config, signal, "timeout"), DEFAULT_TIMEOUT);
         return timeout.isZero() ? Long.MAX_VALUE : timeout.plus(GRACE).toMillis();
     }
 
