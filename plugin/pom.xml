@@ -267,7 +267,7 @@
                                 <filter>
                                     <artifact>io.opentelemetry:opentelemetry-exporter-otlp</artifact>
                                     <excludes>
-                                        <!-- The plugin uses this library to parse settings, but uses none of its exporters. -->
+                                        <!-- The plugin uses this library to complete the endpoint, but uses none of its exporters. -->
                                         <exclude>META-INF/services/**</exclude>
                                     </excludes>
                                 </filter>

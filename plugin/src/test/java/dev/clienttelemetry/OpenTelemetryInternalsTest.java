@@ -22,7 +22,7 @@ class OpenTelemetryInternalsTest {
             "io.opentelemetry.exporter.internal.TlsUtil",
             // MetricsSnapshot encodes the SDK's metrics as OTLP with it.
             "io.opentelemetry.exporter.internal.otlp.metrics.LowAllocationMetricsRequestMarshaler",
-            // These parse the otel.* settings. The public API does that only while it builds an exporter.
+            // These complete the endpoint, and parse durations and lists. The public API needs an exporter for that.
             "io.opentelemetry.exporter.otlp.internal.OtlpConfigUtil",
             "io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties");
 
