@@ -6,6 +6,7 @@
 # and on the cluster lock out applications that have no ACLs. On such a cluster, keep only the ACL on client-telemetry, and add
 # DescribeConfigs to its operations. For resources that already have ACLs, see
 # src/site/markdown/installation.md#if-resources-without-acls-are-open.
+# On such a cluster, delete the topic client-telemetry before this user, or everyone can read the topic.
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaUser
 metadata:

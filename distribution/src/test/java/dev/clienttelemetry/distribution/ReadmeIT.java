@@ -40,6 +40,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -64,6 +65,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(value = "hasVictoriaMetrics", disabledReason = "VictoriaMetrics is not installed: see CONTRIBUTING.md")
 class ReadmeIT {
     private static final Path INSTALLATION = Path.of("../src/site/markdown/installation.md");
+    private static final Path UPGRADING = Path.of("../src/site/markdown/upgrading.md");
     private static final Path BACKENDS = Path.of("../src/site/markdown/backends.md");
     private static final String SASL = "SASL";
     private static final String CLIENT_METRICS = "client-metrics-" + Operator.VERSION + "/bin/client-metrics";
@@ -206,6 +208,7 @@ class ReadmeIT {
                 } finally {
                     console.kill();
                 }
+                uninstallWithoutASuperUser(broker, certificates, admin);
             }
         }
     }
@@ -265,6 +268,39 @@ class ReadmeIT {
             assertThat(run(broker.directory(), clients.formatted("console")))
                     .contains("do not push: billing. Likely reason: first push still due");
         }
+    }
+
+    /** The administrator {@code ops} may change the cluster and its ACLs, but has no ACL on a topic. */
+    private static void uninstallWithoutASuperUser(KafkaNode broker, Certificates certificates, Admin admin)
+            throws Exception {
+        ResourcePattern cluster = new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL);
+        allow(admin, "User:ops", cluster, AclOperation.ALTER);
+        allow(admin, "User:ops", cluster, AclOperation.ALTER_CONFIGS);
+        Path home = broker.directory();
+        run(home, "sed 's/username=\"admin\"/username=\"ops\"/' admin.properties > ops.properties");
+        Operator.addScript(home, "kafka-client-metrics.sh", "org.apache.kafka.tools.ClientMetricsCommand");
+        Operator.addScript(home, "kafka-topics.sh", "org.apache.kafka.tools.TopicCommand");
+
+        broker.properties().remove("metric.reporters");
+        broker.restart();
+        run(home, uninstallStep(broker, "delete-jar") + uninstallStep(broker, "delete-subscription"));
+        try (Admin ops = Admin.create(new HashMap<>(plainClient("ops", broker, certificates)))) {
+            assertThat(ops.listTopics().names().get()).containsExactly("orders");
+        }
+        assertThat(admin.listTopics().names().get()).contains("client-telemetry");
+        run(home, uninstallStep(broker, "delete-topic") + uninstallStep(broker, "delete-topic-acls"));
+
+        await().untilAsserted(() -> assertThat(
+                        admin.describeAcls(AclBindingFilter.ANY).values().get())
+                .extracting(acl -> acl.pattern().name())
+                .containsOnly("payments.", "kafka-cluster"));
+        assertThat(admin.listTopics().names().get()).containsExactlyInAnyOrder("orders", "payments.eu");
+    }
+
+    private static String uninstallStep(KafkaNode broker, String name) throws IOException {
+        return recipe(UPGRADING, name)
+                .replace("localhost:9092", broker.bootstrapServer(SASL) + " --command-config ops.properties")
+                .replace("User:ADMIN", "User:ops");
     }
 
     /** Writes a record and reads it in a group, as a principal without ACLs, which must not read the telemetry topic. */
@@ -381,7 +417,7 @@ class ReadmeIT {
                 .property("sasl.mechanism.inter.broker.protocol", "PLAIN")
                 .property(
                         "listener.name.sasl.plain.sasl.jaas.config",
-                        plainLogin("admin") + " user_admin=\"secret\" user_shop=\"secret\";")
+                        plainLogin("admin") + " user_admin=\"secret\" user_ops=\"secret\" user_shop=\"secret\";")
                 .property(
                         "listener.name.sasl.scram-sha-512.sasl.jaas.config",
                         "org.apache.kafka.common.security.scram.ScramLoginModule required;")
@@ -436,7 +472,12 @@ class ReadmeIT {
     }
 
     private static void allow(Admin admin, String principal, ResourcePattern resource) throws Exception {
-        AccessControlEntry entry = new AccessControlEntry(principal, "*", AclOperation.ALL, AclPermissionType.ALLOW);
+        allow(admin, principal, resource, AclOperation.ALL);
+    }
+
+    private static void allow(Admin admin, String principal, ResourcePattern resource, AclOperation operation)
+            throws Exception {
+        AccessControlEntry entry = new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW);
         admin.createAcls(List.of(new AclBinding(resource, entry))).all().get();
     }
 
