@@ -88,11 +88,12 @@ final class ClusterHistory {
 
     private void addGroups(ClusterSample sample, SharedTimes times) {
         groups.keySet().retainAll(sample.groupIds());
+        Set<String> hiddenTopics = sample.possiblyHiddenTopics();
         Set<String> read = new HashSet<>();
         for (GroupSample group : sample.groups()) {
             boolean isNew = complete && !groupIds.contains(group.id());
             groups.computeIfAbsent(group.id(), id -> new GroupHistory(id, sample.timeMs(), isNew))
-                    .add(sample.timeMs(), group, topics, sample.topicNames(), downsampling, times);
+                    .add(sample.timeMs(), group, topics, sample.topicNames(), hiddenTopics, downsampling, times);
             read.add(group.id());
         }
         groups.forEach((id, group) -> {

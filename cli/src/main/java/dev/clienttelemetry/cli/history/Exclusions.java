@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Removes excluded topics from samples, along with the groups that consume only excluded topics. Not thread-safe. */
 final class Exclusions {
     private final Set<String> groupsOfExcludedTopics = new HashSet<>();
+    private final Set<String> groupsOfSelectedTopics = new HashSet<>();
     private Selection selection = Selection.ALL;
 
     ClusterSample apply(ClusterSample sample) {
@@ -29,12 +30,15 @@ final class Exclusions {
             return sample;
         }
         groupsOfExcludedTopics.retainAll(sample.groupIds());
+        // While a topic is hidden, a group that consumes it can seem to consume only excluded topics.
+        groupsOfSelectedTopics.retainAll(sample.possiblyHiddenTopics().isEmpty() ? Set.of() : sample.groupIds());
         List<GroupSample> groups = new ArrayList<>();
         for (GroupSample group : sample.groups()) {
             GroupSample selected = selected(group);
             if (consumes(selected)) {
                 groupsOfExcludedTopics.remove(group.id());
-            } else if (consumes(group)) {
+                groupsOfSelectedTopics.add(group.id());
+            } else if (consumes(group) && !groupsOfSelectedTopics.contains(group.id())) {
                 groupsOfExcludedTopics.add(group.id());
             }
             if (!groupsOfExcludedTopics.contains(group.id())) {

@@ -126,6 +126,7 @@ final class GroupHistory {
             GroupSample sample,
             Map<String, Topic> topics,
             Set<String> topicNames,
+            Set<String> hiddenTopics,
             Downsampling downsampling,
             SharedTimes times) {
         type = sample.type();
@@ -161,7 +162,8 @@ final class GroupHistory {
                 topic.partitions().values().forEach(log -> partitions.add(log.id()));
             }
         }
-        offsets.keySet().retainAll(partitions);
+        offsets.keySet().removeIf(each -> !partitions.contains(each) && !hiddenTopics.contains(each.topic()));
+        partitions.addAll(offsets.keySet());
         Downsampling kept = activeMs <= firstMs && timeMs - firstMs > COARSE_AFTER_MS
                 ? new Downsampling(downsampling.windowMs(), downsampling.windowMs() / 2, 2)
                 : downsampling;

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,6 +94,21 @@ public record ClusterSample(
                 deferred,
                 selection,
                 newBrokers);
+    }
+
+    /**
+     * Returns the topics that an ACL may be hiding, because they were due but could not be read. Kafka omits the
+     * committed offsets of a hidden topic without an error, so their absence does not mean that they were deleted. An
+     * ACL that arrives during a sample leaves a topic with leaders but without offsets.
+     */
+    public Set<String> possiblyHiddenTopics() {
+        Set<String> names = new HashSet<>(topicNames);
+        names.removeIf(name ->
+                deferred.topicNames().contains(name) || !selection.topics().selects(name));
+        topics.stream()
+                .filter(topic -> topic.partitions().stream().anyMatch(each -> each.hasOffsets() || each.leader() < 0))
+                .forEach(topic -> names.remove(topic.name()));
+        return names;
     }
 
     /** Returns the sample of a cluster that did not respond. */

@@ -32,10 +32,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
@@ -57,6 +59,7 @@ public final class Story {
     private static final GroupMember WORKER = GroupMember.member("worker");
     private static final long START_MS = 1_800_000_000_000L;
     private static final CoverageGap AWAY = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Away.");
+    private static final CoverageGap DENIED = new CoverageGap(CoverageGap.Kind.DENIED, "Denied.");
 
     private final Map<TopicPartition, Log> logs = new LinkedHashMap<>();
     private final List<Consumers> groups = new ArrayList<>();
@@ -64,6 +67,9 @@ public final class Story {
     private final List<FindingChange> changes = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
     private final Map<String, String> configs = new HashMap<>();
+    private final Map<String, LongPredicate> hiddenTopics = new HashMap<>();
+    private final Set<String> seenTopics = new HashSet<>();
+    private Selection selection = Selection.ALL;
     private FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private RuleSettings settings = RuleSettings.defaults();
     private Doctor doctor = new Doctor(settings, logged::add);
@@ -142,6 +148,21 @@ public final class Story {
         return this;
     }
 
+    /** Hides a topic and its committed offsets, as an ACL does. Its name stays known if it was seen before, or is assigned. */
+    public Story hidden(String topic, LongPredicate when) {
+        hiddenTopics.put(topic, when);
+        return this;
+    }
+
+    private boolean isHidden(String topic, long second) {
+        return hiddenTopics.containsKey(topic) && hiddenTopics.get(topic).test(second);
+    }
+
+    public Story excluding(String topic) {
+        selection = new Selection(Selection.ALL.groups(), new Selection.Patterns(List.of(), List.of(topic)));
+        return this;
+    }
+
     public Story clusterId(String id) {
         clusterId = id;
         return this;
@@ -180,6 +201,7 @@ public final class Story {
         loop = new ExaminationLoop(doctor).follow(fleet);
         next = time.toSeconds();
         pushedUntil = Math.max(-1, next - 600);
+        seenTopics.clear();
         logs.values().forEach(log -> log.lookedUp = false);
         return this;
     }
@@ -224,7 +246,7 @@ public final class Story {
     private ClusterSample sample(long second) {
         Map<String, List<PartitionSample>> topics = new TreeMap<>();
         logs.forEach((id, log) -> {
-            if (second >= log.createdAt && second < log.deletedAt) {
+            if (second >= log.createdAt && second < log.deletedAt && !isHidden(id.topic(), second)) {
                 topics.computeIfAbsent(id.topic(), name -> new ArrayList<>())
                         .add(log.sample(id.partition(), second, aheadSeconds.applyAsLong(second)));
             }
@@ -235,20 +257,31 @@ public final class Story {
                 .filter(group -> !group.unreadable.test(second))
                 .map(group -> group.sample(second))
                 .toList();
+        seenTopics.removeIf(topic -> !isHidden(topic, second));
+        seenTopics.addAll(topics.keySet());
+        Set<String> topicNames = new HashSet<>(seenTopics);
+        readable.stream()
+                .flatMap(group -> group.members().stream())
+                .flatMap(member -> member.assignment().stream())
+                .map(TopicPartition::topic)
+                .filter(topic -> isHidden(topic, second))
+                .forEach(topicNames::add);
+        List<CoverageGap> gaps = topicNames.size() > topics.size() ? List.of(DENIED) : List.of();
+        topics.keySet().removeIf(topic -> !selection.topics().selects(topic));
         return new ClusterSample(
                 clockMs(second),
                 existing.stream().map(group -> group.id).collect(Collectors.toSet()),
                 readable,
-                topics.keySet(),
+                topicNames,
                 topics.entrySet().stream()
                         .map(each -> new TopicSample(each.getKey(), "id", each.getValue(), Map.copyOf(configs)))
                         .toList(),
                 transactions,
-                readable.size() < existing.size() ? List.of(AWAY) : List.of(),
+                readable.size() < existing.size() ? List.of(AWAY) : gaps,
                 null,
                 clusterId,
                 GroupsAndTopics.NONE,
-                Selection.ALL,
+                selection,
                 List.of());
     }
 
@@ -452,6 +485,7 @@ public final class Story {
             Map<TopicPartition, Long> offsets = new HashMap<>();
             committed.forEach((partition, offset) -> offsets.put(partition, offset.applyAsLong(second)));
             offsets.values().removeIf(offset -> offset < 0);
+            offsets.keySet().removeIf(partition -> isHidden(partition.topic(), second));
             return new GroupSample(id, type, all.isEmpty() ? GroupState.EMPTY : state.apply(second), all, offsets);
         }
 

@@ -8,9 +8,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.admin.ClusterSampler;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.live.ClusterSource;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
@@ -29,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +49,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -262,7 +273,54 @@ class TopicIT {
             awaitLine(broker, "Raise client.telemetry.producer.max.request.size, and the topic's max.message.bytes");
             configure(admin, "max.message.bytes", "1000000");
             awaitPush(broker, client, System.currentTimeMillis(), Long.MAX_VALUE);
+
+            theFirstAclOfATopicCausesNoFinding(broker, admin, producer);
         }
+    }
+
+    /** Shares the open cluster of its caller, on which the ACL hides the topic and the offsets of an empty group. */
+    private static void theFirstAclOfATopicCausesNoFinding(
+            BrokerWithPlugin broker, Admin admin, KafkaProducer<String, String> producer) throws Exception {
+        AclBinding first = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL),
+                new AccessControlEntry("User:billing", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        Connection connection =
+                new Connection(Map.of("bootstrap.servers", broker.cluster().bootstrapServers()), Throwable::toString);
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        Doctor doctor = new Doctor(RuleSettings.defaults());
+        List<Finding> findings = new ArrayList<>();
+        admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1))).all().get();
+        try (ClusterSampler sampler =
+                new ClusterSampler(connection, Selection.ALL, new ClusterClock(Clock.systemUTC()))) {
+            Callable<Boolean> showsOffsets = () -> {
+                ClusterSample sample = sampler.sample(admin, new ClusterSampler.Request(null, Set.of(), false, false));
+                fleet.add(sample);
+                findings.addAll(doctor.examine(fleet.snapshot(sample.timeMs())).findings());
+                return sample.groups().stream()
+                        .anyMatch(group -> !group.committed().isEmpty());
+            };
+            produceAndCommit(admin, producer);
+            await().pollInSameThread().until(showsOffsets);
+
+            admin.createAcls(List.of(first)).all().get();
+            await().pollInSameThread().until(() -> !showsOffsets.call());
+            admin.deleteAcls(List.of(first.toFilter())).all().get();
+            await().until(() -> admin.listTopics().names().get().contains("orders"));
+            produceAndCommit(admin, producer);
+            await().pollInSameThread().until(showsOffsets);
+        }
+
+        assertThat(findings).isEmpty();
+    }
+
+    private static void produceAndCommit(Admin admin, KafkaProducer<String, String> producer) throws Exception {
+        long end = 0;
+        for (int i = 0; i < 20; i++) {
+            end = producer.send(new ProducerRecord<>("orders", "order")).get().offset() + 1;
+        }
+        admin.alterConsumerGroupOffsets("billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(end)))
+                .all()
+                .get();
     }
 
     private static void configure(Admin admin, String key, String value) throws Exception {

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.FindingBuilder;
 import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
@@ -34,13 +35,14 @@ final class DeadLetters implements Check {
     @Override
     public void examine(Examination examination) {
         for (Topic topic : examination.snapshot().topics().values()) {
-            if (written(topic) >= MIN_DEAD_LETTERS) {
-                examination.guard("topic " + topic.name(), () -> judge(examination, topic.name(), written(topic)));
+            if (written(topic, Long.MAX_VALUE) >= MIN_DEAD_LETTERS) {
+                examination.guard("topic " + topic.name(), () -> judge(examination, topic));
             }
         }
     }
 
-    private static void judge(Examination examination, String topic, double deadLetters) {
+    private static void judge(Examination examination, Topic target) {
+        String topic = target.name();
         Optional<Topic> source = source(topic, examination.snapshot().topics());
         List<Group> groups =
                 source.map(Topic::name).map(examination::activeGroups).orElse(List.of());
@@ -48,7 +50,12 @@ final class DeadLetters implements Check {
         Optional<Group> producingGroup = groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
         Scope scope = producingGroup.map(Scope::of).orElse(Scope.CLUSTER).withTopic(topic);
         double input = source.map(each -> input(each, groups)).orElse(Double.NaN);
-        if (deadLetters < DEAD_LETTER_SHARE * input || !examination.settings().isDeadLetterTopic(topic, scope)) {
+        // The history of the source is shorter if an ACL has hidden it, and both counts must cover the same length of
+        // time.
+        double deadLetters = written(target, source.map(DeadLetters::historyMs).orElse(Long.MAX_VALUE));
+        if (!(deadLetters >= MIN_DEAD_LETTERS)
+                || deadLetters < DEAD_LETTER_SHARE * input
+                || !examination.settings().isDeadLetterTopic(topic, scope)) {
             return;
         }
         FindingBuilder finding = examination
@@ -90,13 +97,21 @@ final class DeadLetters implements Check {
                         .filter(each -> each.id().topic().equals(source.name()))
                         .mapToDouble(each -> each.committed().increase())
                         .reduce(Double.NaN, Load::sum))
-                .reduce(written(source), Load::max);
+                .reduce(written(source, Long.MAX_VALUE), Load::max);
     }
 
-    /** Returns the number of records produced within the window, or NaN unless all partitions are current. */
-    private static double written(Topic topic) {
+    private static long historyMs(Topic topic) {
         return topic.partitions().values().stream()
-                .mapToDouble(each -> each.current() ? each.end().increase() : Double.NaN)
+                .mapToLong(each -> each.end().spanMs())
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the number of records produced in the last part of the window, or NaN unless all partitions are current. */
+    private static double written(Topic topic, long periodMs) {
+        return topic.partitions().values().stream()
+                .mapToDouble(each ->
+                        each.current() ? Trends.tail(each.end(), periodMs).increase() : Double.NaN)
                 .sum();
     }
 }
