@@ -36,9 +36,4 @@ public record ApplicationRow(
         @Nullable Instant lastPush,
         @Nullable Severity severity,
         List<String> findings)
-        implements ClientRow {
-    /** Why a group member may not be pushing. Kafka does not say which software a member uses. */
-    public static final String NOT_PUSHING_REASONS =
-            "first push still due (about five minutes), not restarted since the plugin was installed, too old,"
-                    + " no matching subscription, or enable.metrics.push=false";
-}
+        implements ClientRow {}

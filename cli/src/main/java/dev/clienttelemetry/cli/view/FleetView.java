@@ -15,6 +15,7 @@ import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.fleet.VersionOrder;
+import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -209,11 +210,19 @@ public final class FleetView {
                 rules(findings));
     }
 
+    /** Returns the group members of an application that do not push for one reason. */
+    public List<Member> membersNotPushing(ApplicationRow row, NotPushingReason reason) {
+        ApplicationId id = new ApplicationId(row.application(), row.principal());
+        return membersNotPushing(Objects.requireNonNull(snapshot.applications().get(id))).stream()
+                .filter(member -> NotPushingReason.of(member) == reason)
+                .toList();
+    }
+
     /**
      * Returns an application's group members that have not pushed, or whose instance is silent. A member whose instance
      * has terminated is not included, because a group can still list a consumer that has closed.
      */
-    public List<Member> membersNotPushing(Application application) {
+    private List<Member> membersNotPushing(Application application) {
         return application.groups().stream()
                 .flatMap(group -> group.members().stream())
                 .filter(member -> member.application().equals(application.id()))

@@ -29,4 +29,9 @@ public record SoftwareRow(
         @Nullable Instant firstSeen,
         @Nullable Instant lastSeen,
         @Nullable String notPushingReason,
-        List<Defect> defects) {}
+        List<Defect> defects) {
+    /** Returns whether the software sends its name. The brokers' own connections do not, so their row always exists. */
+    public boolean hasName() {
+        return !softwareName.equals("unknown");
+    }
+}

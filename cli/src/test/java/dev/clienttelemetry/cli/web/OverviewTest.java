@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
 import static dev.clienttelemetry.cli.doctor.GroupMember.member;
 import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static java.time.Duration.ofSeconds;
@@ -187,6 +188,20 @@ class OverviewTest {
 
         assertThat(viewAt(60).page("").select("#not-pushing tbody").text())
                 .contains("first push still due", "stopped pushing");
+    }
+
+    @Test
+    void aSilentMemberGetsOnlyTheReasonsThatCanApply() throws Exception {
+        story.group("billing", steady()).members(member("worker"), idleMember("old"), idleMember("older"));
+        story.pushingMember("billing").lastPushAt(ofSeconds(90));
+        producer("shop");
+
+        assertThat(viewAt(360).page("").select("#not-pushing tbody tr").eachText())
+                .satisfiesExactlyInAnyOrder(
+                        row -> assertThat(row).startsWith("billing 2 group members first push still due"),
+                        row -> assertThat(row)
+                                .isEqualTo(
+                                        "billing 1 group member the client has died, its subscription is gone, or a push was rejected"));
     }
 
     @Test

@@ -12,8 +12,8 @@ import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
 import dev.clienttelemetry.cli.terminal.TerminalText;
-import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.NotPushingReason;
 import dev.clienttelemetry.cli.view.SoftwareRow;
 import dev.clienttelemetry.core.client.HarmfulVersions;
 import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
@@ -110,7 +110,7 @@ public final class ClientsCommand implements Callable<Integer> {
                         software + kind + " " + defect.text() + "." + users + " See " + defect.reference(),
                         tables.width()));
             }
-            if (row.notPushingReason() != null) {
+            if (row.notPushingReason() != null && row.hasName()) {
                 lines.addAll(Paragraph.lines(
                         "- ",
                         software + " does not push. Likely reason: " + row.notPushingReason() + ".",
@@ -119,13 +119,13 @@ public final class ClientsCommand implements Callable<Integer> {
                 lines.addAll(silentInstances(view, new Software(row.softwareName(), row.softwareVersion()), tables));
             }
         }
-        List<Member> members = view.applications().stream()
-                .map(row -> new ApplicationId(row.application(), row.principal()))
-                .map(view.snapshot().applications()::get)
-                .flatMap(application -> view.membersNotPushing(application).stream())
-                .toList();
-        if (!members.isEmpty() && view.snapshot().coverage().topic().failure() == null) {
-            lines.addAll(Paragraph.lines("- ", notPushing(members, subscriptions.get()), tables.width()));
+        for (NotPushingReason reason : NotPushingReason.values()) {
+            List<Member> members = view.applications().stream()
+                    .flatMap(row -> view.membersNotPushing(row, reason).stream())
+                    .toList();
+            if (!members.isEmpty() && view.snapshot().coverage().topic().failure() == null) {
+                lines.addAll(Paragraph.lines("- ", notPushing(members, reason, subscriptions), tables.width()));
+            }
         }
         if (view.snapshot().brokers().values().stream()
                 .allMatch(broker -> broker.connections().isEmpty())) {
@@ -137,16 +137,20 @@ public final class ClientsCommand implements Callable<Integer> {
         return lines;
     }
 
-    /** Names the members' applications and the likely reasons, beginning with a selector that excludes a member. */
-    private static String notPushing(List<Member> members, SubscriptionSet subscriptions) {
-        List<ApplicationId> applications =
-                members.stream().map(Member::application).distinct().toList();
-        return "Applications with group members that do not push: " + TerminalTables.names(applications, MAX_NAMES)
-                + ". Likely reason: "
-                + excludingSelector(members, subscriptions)
-                        .map(reason -> reason + ". Other reasons: ")
+    /** Names the members' applications and the likely reasons, beginning with a selector that excludes a member that has not pushed. */
+    private static String notPushing(
+            List<Member> members, NotPushingReason reason, Supplier<SubscriptionSet> subscriptions) {
+        String names = TerminalTables.names(
+                members.stream().map(Member::application).distinct().toList(), MAX_NAMES);
+        if (reason == NotPushingReason.SILENT) {
+            return "Applications with group members that have stopped pushing: " + names + ". Likely reason: "
+                    + reason.text() + ".";
+        }
+        return "Applications with group members that do not push: " + names + ". Likely reason: "
+                + excludingSelector(members, subscriptions.get())
+                        .map(selector -> selector + ". Other reasons: ")
                         .orElse("")
-                + ApplicationRow.NOT_PUSHING_REASONS + ".";
+                + reason.text() + ".";
     }
 
     /** Kafka does not say which software a member uses, so a subscription without this selector may still match it. */

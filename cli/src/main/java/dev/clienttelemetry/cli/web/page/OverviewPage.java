@@ -15,6 +15,7 @@ import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.SetupStep;
 import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.NotPushingReason;
 import dev.clienttelemetry.cli.view.SoftwareRow;
 import dev.clienttelemetry.cli.web.html.Html;
 import dev.clienttelemetry.cli.web.html.Table;
@@ -80,8 +81,7 @@ public final class OverviewPage {
     private static Table<NotPushing> notPushing(Evaluation evaluation) {
         List<NotPushing> rows = new ArrayList<>();
         for (SoftwareRow software : evaluation.view().software()) {
-            // The brokers' own connections have no software name, so that row exists even if every client pushes.
-            if (software.notPushingReason() != null && !software.softwareName().equals("unknown")) {
+            if (software.notPushingReason() != null && software.hasName()) {
                 rows.add(new NotPushing(
                         SoftwarePage.name(software),
                         SoftwarePage.locate(software),
@@ -91,13 +91,16 @@ public final class OverviewPage {
             }
         }
         for (ApplicationRow row : evaluation.applications()) {
-            if (row.membersNotPushing() > 0) {
-                rows.add(new NotPushing(
-                        row.application(),
-                        evaluation.locate(row.application(), row.principal()),
-                        row.membersNotPushing(),
-                        "group member",
-                        ApplicationRow.NOT_PUSHING_REASONS));
+            for (NotPushingReason reason : NotPushingReason.values()) {
+                int members = evaluation.view().membersNotPushing(row, reason).size();
+                if (members > 0) {
+                    rows.add(new NotPushing(
+                            row.application(),
+                            evaluation.locate(row.application(), row.principal()),
+                            members,
+                            "group member",
+                            reason.text()));
+                }
             }
         }
         return new Table<>("not-pushing", "Not pushing", rows)

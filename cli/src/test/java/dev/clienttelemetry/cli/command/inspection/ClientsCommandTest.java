@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientsCommandTest {
+    private static final long T = 1_800_000_000_000L;
+
     @Test
     void csvCellsCannotBecomeFormulasOrColumns() {
         SoftwareRow row = new SoftwareRow(
@@ -51,13 +53,12 @@ class ClientsCommandTest {
     @ParameterizedTest
     @CsvSource({"3.9.2, true", "4.0.1, true", "4.0.2, false", "4.1.0, true", "4.1.1, false"})
     void namesTheDefectThatCanSilenceSomeInstancesOfAVersion(String version, boolean affected) {
-        long nowMs = 1_800_000_000_000L;
         FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        fleet.add(push(1, "spark", version, nowMs - 300_000));
-        fleet.add(push(2, "shop", version, nowMs));
+        fleet.add(push(1, "spark", version, T - 300_000));
+        fleet.add(push(2, "shop", version, T));
 
-        List<String> lines = ClientsCommand.text(
-                new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs), () -> {
+        List<String> lines =
+                ClientsCommand.text(new FleetView(fleet.snapshot(T), List.of()), new TerminalTables(1000, T), () -> {
                     throw new AssertionError("subscriptions are read only to explain a member that does not push");
                 });
 
@@ -103,13 +104,58 @@ class ClientsCommandTest {
         assertThat(String.join(" ", lines)).containsSubsequence("do not push:", "billing", "cache", "audit");
     }
 
-    private static List<String> textWhileOnlyCheckoutPushes(Samples groups, SubscriptionSet subscriptions) {
-        long nowMs = 1_800_000_000_000L;
+    @Test
+    void aSilentMemberGetsOnlyTheReasonsThatCanApply() {
+        Samples groups = new Samples()
+                .topic("orders", "id", 10)
+                .group("audit", "orders", List.of("a"), 10)
+                .group("billing", "orders", List.of("b"), 10);
+        PushBytes push = PushBytes.cumulative(1, T - 300_000)
+                .resource("group_id", "billing")
+                .resource("group_member_id", "b")
+                .with(Signal.RECORDS_CONSUMED, 1);
+
+        List<String> lines = textWhileOnlyCheckoutPushes(
+                groups, SubscriptionSet.EMPTY, Records.of(2, "billing-0").at(T - 300_000, push.bytes()));
+
+        assertThat(String.join(" ", lines).replaceAll(" +", " "))
+                .contains(
+                        "do not push: audit. Likely reason: first push still due",
+                        "have stopped pushing: billing. Likely reason: the client has died, its subscription is gone, or a push was rejected.");
+    }
+
+    @Test
+    void connectionsWithoutASoftwareNameAppearOnlyInTheTable() {
+        PushBytes report = PushBytes.cumulative(1, T);
+        for (String name : List.of("unknown", "sarama")) {
+            report.gauge(
+                    "client_telemetry.broker.connections",
+                    4,
+                    "client_software_name",
+                    name,
+                    "client_software_version",
+                    "unknown");
+        }
+
+        List<String> lines = textWhileOnlyCheckoutPushes(
+                new Samples(), SubscriptionSet.EMPTY, Records.ofBroker(1).at(T, report.bytes()));
+
+        assertThat(lines).anyMatch(line -> line.matches("unknown +unknown .*not pushing"));
+        assertThat(lines)
+                .filteredOn(line -> line.contains("does not push"))
+                .singleElement()
+                .asString()
+                .startsWith("- sarama ");
+    }
+
+    private static List<String> textWhileOnlyCheckoutPushes(
+            Samples groups, SubscriptionSet subscriptions, TopicRecord... others) {
         FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        fleet.add(push(1, "checkout", "4.4.0", nowMs));
-        fleet.add(groups.at(nowMs));
+        List.of(others).forEach(fleet::add);
+        fleet.add(push(1, "checkout", "4.4.0", T));
+        fleet.add(groups.at(T));
         return ClientsCommand.text(
-                new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs), () -> subscriptions);
+                new FleetView(fleet.snapshot(T), List.of()), new TerminalTables(1000, T), () -> subscriptions);
     }
 
     private static TopicRecord push(int instance, String clientId, String version, long timeMs) {
