@@ -221,6 +221,41 @@ class FleetViewTest {
         assertThat(view.topics().get(0).consumers().get(0).recordsPerSecond()).isEqualTo(25);
     }
 
+    private void pushAsMember(int instance, String clientId, String memberId, long timeMs) {
+        PushBytes push = PushBytes.cumulative(1, timeMs)
+                .resource("group_id", "billing")
+                .resource("group_member_id", memberId)
+                .with(Signal.RECORDS_CONSUMED, 1);
+        fleet.add(Records.of(instance, clientId).at(timeMs, push.bytes()));
+    }
+
+    @Test
+    void aSilentInstanceWithoutPartitionsIsListedOnlyWhileItIsAMember() {
+        pushAsMember(1, "billing", "a", T - 300_000);
+        pushAsMember(2, "billing", "gone", T - 300_000);
+        pushAsMember(3, "billing", "b", T);
+        fleet.add(new Samples().group("billing", "deleted", List.of("a", "b")).at(T));
+
+        assertThat(new FleetView(fleet.snapshot(T), List.of()).instances())
+                .extracting(InstanceRow::groupMemberId, InstanceRow::state)
+                .containsExactlyInAnyOrder(tuple("a", "silent"), tuple("b", "active"));
+    }
+
+    @Test
+    void aMemberThatDoesNotPushCountsOnlyForItsOwnApplication() {
+        pushAsMember(1, "audit", "a", T - 300_000);
+        pushAsMember(2, "shop", "b", T);
+        pushAsMember(3, "shop", "c", T);
+        fleet.add(new Samples()
+                .topic("orders", "id", 0, 0, 0)
+                .group("billing", "orders", List.of("a", "b", "c"))
+                .at(T));
+
+        assertThat(new FleetView(fleet.snapshot(T), List.of()).applications())
+                .extracting(ApplicationRow::application, ApplicationRow::membersNotPushing)
+                .containsExactlyInAnyOrder(tuple("audit", 1), tuple("shop", 0));
+    }
+
     @Test
     void sortsUnknownNumbersLast() {
         assertThat(view().applications().stream()
