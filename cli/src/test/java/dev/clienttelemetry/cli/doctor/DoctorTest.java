@@ -261,14 +261,13 @@ class DoctorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, true", "60, false"})
-    void aFindingOfTheClusterNeedsOnlyTheSourcesThatHaveEverWorked(int telemetryFails, boolean resolves) {
+    @CsvSource({"0, warning partition-offline at 45 s; resolved at 210 s", "60, warning partition-offline at 45 s"})
+    void aFindingOfTheClusterNeedsOnlyTheSourcesThatHaveEverWorked(int telemetryFails, String expected) {
         story.telemetryUnavailable(second -> second >= telemetryFails)
                 .orders()
                 .offline(second -> second > 30 && second < 120);
 
-        assertThat(story.runUntil(ofSeconds(240)).changes().contains(resolvedAt(ofSeconds(210))))
-                .isEqualTo(resolves);
+        assertThat(story.runUntil(ofSeconds(240)).timeline()).isEqualTo(expected);
     }
 
     @Test

@@ -86,9 +86,7 @@ class FindingsDocsTest {
         Story story = replicas(new Story().rules(Recipe.read("how-the-doctor-decides.md", "group-per-replica")));
 
         assertThat(story.runUntil(ofSeconds(1500)).changes()).isEmpty();
-        assertThat(story.runUntil(ofSeconds(1800)).verdicts())
-                .startsWith("critical")
-                .doesNotContain("group-empty");
+        assertThat(story.runUntil(ofSeconds(1800)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     /** Simulates two replicas with Micronaut's unique group ids. One is scaled down, and the other stalls later. */

@@ -197,14 +197,14 @@ class CrashLoopTest {
 
     @ParameterizedTest
     @CsvSource({
-        "worker, 4, 0, true",
-        "worker, 3, 0, false",
-        "forged, 4, 0, false",
-        "worker, 7, 1, true",
-        "worker, 6, 1, false"
+        "worker, 4, 0, warning crash-loop",
+        "worker, 3, 0, ''",
+        "forged, 4, 0, ''",
+        "worker, 7, 1, warning crash-loop",
+        "worker, 6, 1, ''"
     })
     void aPeerMustBeVerifiedAndSeeFourRebalancesThatNoNewMemberExplains(
-            String memberId, int rebalances, int joined, boolean warns) {
+            String memberId, int rebalances, int joined, String expected) {
         story.group("billing", steady())
                 .members(second -> List.of(member("worker"), idleMember(second < 615 ? "a" : "b")));
         story.client("billing")
@@ -214,11 +214,8 @@ class CrashLoopTest {
                 .forEach(i ->
                         story.client("billing").group("billing", second -> "").firstPushAt(ofSeconds(300)));
 
-        assertThat(story.startAt(ofSeconds(600))
-                        .runUntil(ofSeconds(615))
-                        .verdicts()
-                        .equals("warning crash-loop"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(615)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test

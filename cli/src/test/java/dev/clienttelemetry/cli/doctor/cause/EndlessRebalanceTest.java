@@ -43,17 +43,14 @@ class EndlessRebalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"330, false", "345, true"})
-    void aSingleRunMustSeeTheRebalanceLastFor45Seconds(int now, boolean warns) {
+    @CsvSource({"330, advice lag-grows", "345, warning rebalances"})
+    void aSingleRunMustSeeTheRebalanceLastFor45Seconds(int now, String expected) {
         story.group("billing", steady().stoppingAt(ofSeconds(0)))
                 .state(GroupState.PREPARING_REBALANCE)
                 .members(idleMember("worker"));
 
-        assertThat(story.startAt(ofSeconds(300))
-                        .runUntil(ofSeconds(now))
-                        .verdicts()
-                        .equals("warning rebalances"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(now)).verdicts())
+                .isEqualTo(expected);
     }
 
     /** Adds a group that stops at one second, and whose next member joins at another but gets no partitions. */

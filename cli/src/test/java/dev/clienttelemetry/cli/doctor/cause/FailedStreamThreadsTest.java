@@ -68,7 +68,7 @@ class FailedStreamThreadsTest {
 
         story.runUntil(ofSeconds(90));
 
-        assertThat(story.changes().isEmpty() ? "" : story.verdicts()).isEqualTo(expected);
+        assertThat(story.verdicts()).isEqualTo(expected);
     }
 
     @Test

@@ -56,16 +56,13 @@ class HungConsumerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"150000, true", "250000, false"})
-    void aLongPollIntervalIsNotAHangIfItIsNormal(int normalMs, boolean hung) {
+    @CsvSource({"150000, warning consumer-hung", "250000, advice lag-grows"})
+    void aLongPollIntervalIsNotAHangIfItIsNormal(int normalMs, String expected) {
         story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").hangsAt(ofSeconds(0)).with(Signal.POLL_INTERVAL_MAX, second -> normalMs);
 
-        assertThat(story.startAt(ofSeconds(270))
-                        .runUntil(ofSeconds(270))
-                        .verdicts()
-                        .equals("warning consumer-hung"))
-                .isEqualTo(hung);
+        assertThat(story.startAt(ofSeconds(270)).runUntil(ofSeconds(270)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test
@@ -116,7 +113,8 @@ class HungConsumerTest {
 
     @ParameterizedTest
     @MethodSource
-    void anotherMemberIsBlamedOnlyInARebalanceOrAShareGroup(GroupType type, List<GroupMember> members, boolean blamed) {
+    void anotherMemberIsBlamedOnlyInARebalanceOrAShareGroup(
+            GroupType type, List<GroupMember> members, String expected) {
         story.group("billing", steady().stoppingAt(ofSeconds(0)))
                 .type(type)
                 .state(GroupState.RECONCILING)
@@ -124,18 +122,16 @@ class HungConsumerTest {
         story.pushingMember("billing");
         story.client("peer").group("billing", second -> "peer").with(Signal.LAST_POLL, second -> second);
 
-        assertThat(story.startAt(ofSeconds(300))
-                        .runUntil(ofSeconds(300))
-                        .verdicts()
-                        .equals("warning consumer-hung"))
-                .isEqualTo(blamed);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
+                .isEqualTo(expected);
     }
 
     static Stream<Arguments> anotherMemberIsBlamedOnlyInARebalanceOrAShareGroup() {
         return Stream.of(
-                arguments(GroupType.CLASSIC, List.of(member("worker"), idleMember("peer")), false),
-                arguments(GroupType.CLASSIC, List.of(idleMember("worker"), idleMember("peer")), true),
-                arguments(GroupType.SHARE, List.of(member("worker"), idleMember("peer")), true));
+                arguments(GroupType.CLASSIC, List.of(member("worker"), idleMember("peer")), "advice lag-grows"),
+                arguments(
+                        GroupType.CLASSIC, List.of(idleMember("worker"), idleMember("peer")), "warning consumer-hung"),
+                arguments(GroupType.SHARE, List.of(member("worker"), idleMember("peer")), "warning consumer-hung"));
     }
 
     @Test
@@ -159,8 +155,8 @@ class HungConsumerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"245, true", "255, false"})
-    void theLagMustPredateThePushBy20Seconds(int firstWrite, boolean hung) {
+    @CsvSource({"245, warning consumer-hung", "255, ''"})
+    void theLagMustPredateThePushBy20Seconds(int firstWrite, String expected) {
         story.orders().end(second -> 10 * Math.max(0, second - firstWrite));
         story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").hangsAt(ofSeconds(0)).firstPushAt(ofSeconds(270));
@@ -168,8 +164,7 @@ class HungConsumerTest {
         assertThat(story.examinedEvery(ofSeconds(5))
                         .startAt(ofSeconds(240))
                         .runUntil(ofSeconds(300))
-                        .verdicts()
-                        .contains("consumer-hung"))
-                .isEqualTo(hung);
+                        .verdicts())
+                .isEqualTo(expected);
     }
 }

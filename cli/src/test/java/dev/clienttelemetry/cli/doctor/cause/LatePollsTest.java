@@ -96,41 +96,37 @@ class LatePollsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5000, 0, true", "4999, 0, false", "0, 5, true", "0, 4, false"})
-    void aPollIntervalOfFiveSecondsCanExplainAnEviction(int gapMs, int sincePoll, boolean warns) {
+    @CsvSource({
+        "5000, 0, warning poll-interval-exceeded",
+        "4999, 0, ''",
+        "0, 5, warning poll-interval-exceeded",
+        "0, 4, ''"
+    })
+    void aPollIntervalOfFiveSecondsCanExplainAnEviction(int gapMs, int sincePoll, String expected) {
         rejoiningUntil(900).with(Signal.POLL_INTERVAL_MAX, second -> gapMs).with(Signal.LAST_POLL, second -> sincePoll);
 
-        assertThat(story.startAt(ofSeconds(150))
-                        .runUntil(ofSeconds(150))
-                        .verdicts()
-                        .contains("poll-interval-exceeded"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(150)).runUntil(ofSeconds(150)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"90, false", "270, true", "330, false"})
-    void librdkafkaNeedsThreeMemberIdsAndANewOneWithinThreeMinutes(int now, boolean warns) {
+    @CsvSource({"90, ''", "270, warning poll-interval-exceeded", "330, ''"})
+    void librdkafkaNeedsThreeMemberIdsAndANewOneWithinThreeMinutes(int now, String expected) {
         rejoiningUntil(150).with(Signal.LAST_POLL, second -> Double.NaN).with(Signal.ASSIGNED_PARTITIONS, second -> 1);
 
-        assertThat(story.startAt(ofSeconds(now))
-                        .runUntil(ofSeconds(now))
-                        .verdicts()
-                        .contains("poll-interval-exceeded"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(now)).runUntil(ofSeconds(now)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"100000, true", "50000, false"})
-    void infrequentRejoinsCountIfThePollIntervalsAreAsLong(int gapMs, boolean warns) {
+    @CsvSource({"100000, warning poll-interval-exceeded", "50000, ''"})
+    void infrequentRejoinsCountIfThePollIntervalsAreAsLong(int gapMs, String expected) {
         rejoining(steady(), 180)
                 .with(Signal.POLL_INTERVAL_MAX, second -> gapMs)
                 .with(Signal.REBALANCES, second -> second / 180);
 
-        assertThat(story.startAt(ofSeconds(450))
-                        .runUntil(ofSeconds(450))
-                        .verdicts()
-                        .contains("poll-interval-exceeded"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(450)).runUntil(ofSeconds(450)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -160,19 +156,16 @@ class LatePollsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 3, true", "30, 2, false", "330, 3, false"})
+    @CsvSource({"30, 3, warning poll-interval-exceeded", "30, 2, ''", "330, 3, ''"})
     void threeRebalancesAreAttributedToTheConsumerUnlessAPeerStartedLater(
-            int peerStart, int rebalances, boolean warns) {
+            int peerStart, int rebalances, String expected) {
         story.group("billing", steady()).type(GroupType.CONSUMER).members(member("worker"), idleMember("peer"));
         story.pushingMember("billing")
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)
                 .with(Signal.REBALANCES, second -> Math.max(0, rebalances - (450 - second) / 60));
         story.client("billing").group("billing", second -> "peer").firstPushAt(ofSeconds(peerStart));
 
-        assertThat(story.startAt(ofSeconds(450))
-                        .runUntil(ofSeconds(450))
-                        .verdicts()
-                        .contains("poll-interval-exceeded"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(450)).runUntil(ofSeconds(450)).verdicts())
+                .isEqualTo(expected);
     }
 }

@@ -132,17 +132,14 @@ class OpenTransactionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1000, true", "900, false"})
-    void aPushedPositionShowsTheBlockBeforeTheCommitDoes(int position, boolean blocked) {
+    @CsvSource({"1000, advice open-transaction", "900, advice lag-grows"})
+    void aPushedPositionShowsTheBlockBeforeTheCommitDoes(int position, String expected) {
         story.orders().stable(steady().stoppingAt(ofSeconds(100)));
         story.group("billing", steady().stoppingAt(ofSeconds(50)));
         story.pushingMember("billing").position(second -> position);
 
-        assertThat(story.startAt(ofSeconds(300))
-                        .runUntil(ofSeconds(300))
-                        .verdicts()
-                        .contains("open-transaction"))
-                .isEqualTo(blocked);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test

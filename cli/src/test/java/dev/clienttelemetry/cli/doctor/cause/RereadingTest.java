@@ -71,17 +71,14 @@ class RereadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"33, 0, true", "32, 0, false", "33, 1, false"})
-    void anEarlyWarningNeedsASurplusOfHalfTheUncommittedRecordsAndAnExactCount(int rate, int lag, boolean rereads) {
+    @CsvSource({"33, 0, warning partition-stuck", "32, 0, advice no-commits", "33, 1, advice partition-stuck"})
+    void anEarlyWarningNeedsASurplusOfHalfTheUncommittedRecordsAndAnExactCount(int rate, int lag, String expected) {
         story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)
                 .with(Signal.RECORDS_CONSUMED, second -> rate * second);
 
-        assertThat(story.startAt(ofSeconds(300))
-                        .runUntil(ofSeconds(345))
-                        .verdicts()
-                        .equals("warning partition-stuck"))
-                .isEqualTo(rereads);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(345)).verdicts())
+                .isEqualTo(expected);
     }
 }

@@ -59,19 +59,16 @@ class StuckPartitionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, true", "200, false"})
-    void aConsumerWithABacklogDrainsOnePartitionAfterTheOther(int behind, boolean warns) {
+    @CsvSource({"0, warning partition-stuck", "200, advice lag-grows"})
+    void aConsumerWithABacklogDrainsOnePartitionAfterTheOther(int behind, String expected) {
         LongUnaryOperator other = second -> 10 * Math.max(0, second - behind);
         story.group("billing", steady().stoppingAt(ofSeconds(100))).commits("orders", 1, other);
         story.pushingMember("billing")
                 .position(steady().stoppingAt(ofSeconds(100)))
                 .position(1, other, second -> 10 * behind);
 
-        assertThat(story.startAt(ofSeconds(400))
-                        .runUntil(ofSeconds(400))
-                        .verdicts()
-                        .equals("warning partition-stuck"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(400)).runUntil(ofSeconds(400)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -108,38 +105,35 @@ class StuckPartitionTest {
                 .containsExactly(warningAt(ofSeconds(360), PARTITION_STUCK));
     }
 
-    private boolean warnsAt(int second) {
-        return story.startAt(ofSeconds(second))
-                .runUntil(ofSeconds(second))
-                .verdicts()
-                .equals("warning partition-stuck");
+    private String verdictsAt(int second) {
+        return story.startAt(ofSeconds(second)).runUntil(ofSeconds(second)).verdicts();
     }
 
     @ParameterizedTest
-    @CsvSource({"250, true", "256, false"})
-    void thePushesMustShowTheStandstillFor45Seconds(int firstPush, boolean warns) {
+    @CsvSource({"250, warning partition-stuck", "256, advice lag-grows"})
+    void thePushesMustShowTheStandstillFor45Seconds(int firstPush, String expected) {
         story.group("billing", steady().stoppingAt(ofSeconds(100)));
         story.pushingMember("billing")
                 .position(0, steady().stoppingAt(ofSeconds(100)), second -> 5)
                 .firstPushAt(ofSeconds(firstPush))
                 .pushesEvery(ofSeconds(300 - firstPush));
 
-        assertThat(warnsAt(300)).isEqualTo(warns);
+        assertThat(verdictsAt(300)).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 99, false", "0, 100, true", "1, 99, true"})
-    void aFewRecordsThatTheConsumerDoesNotSeeMayBeAborted(int pushedLag, int lag, boolean warns) {
+    @CsvSource({"0, 99, advice lag-grows", "0, 100, warning partition-stuck", "1, 99, warning partition-stuck"})
+    void aFewRecordsThatTheConsumerDoesNotSeeMayBeAborted(int pushedLag, int lag, String expected) {
         story.orders().end(second -> Math.min(10 * second, 1000 + lag));
         story.group("billing", steady().stoppingAt(ofSeconds(100)));
         story.pushingMember("billing").position(0, steady().stoppingAt(ofSeconds(100)), second -> pushedLag);
 
-        assertThat(warnsAt(330)).isEqualTo(warns);
+        assertThat(verdictsAt(330)).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"0, true", "240, false"})
-    void aConsumerThatDelaysRecordsMayWaitUntilTheNextOneIsDue(int delay, boolean warns) {
+    @CsvSource({"0, warning partition-stuck", "240, advice partition-stuck"})
+    void aConsumerThatDelaysRecordsMayWaitUntilTheNextOneIsDue(int delay, String expected) {
         LongUnaryOperator written = second -> Math.max(0, second < 300 ? second : second < 450 ? 300 : second - 150);
         LongUnaryOperator read = second -> Math.min(300, written.applyAsLong(second - delay));
         story.orders().end(written);
@@ -149,11 +143,8 @@ class StuckPartitionTest {
                 .firstPushAt(ofSeconds(0))
                 .pushesEvery(ofSeconds(15));
 
-        assertThat(story.startAt(ofSeconds(600))
-                        .runUntil(ofSeconds(645))
-                        .verdicts()
-                        .equals("warning partition-stuck"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(645)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test

@@ -37,7 +37,7 @@ class UncleanCloseTest {
 
     @ParameterizedTest
     @MethodSource
-    void aCleanStopLeavesOnePollAndAMarkerUncommitted(int uncommitted, List<GroupMember> members, boolean failed) {
+    void aCleanStopLeavesOnePollAndAMarkerUncommitted(int uncommitted, List<GroupMember> members, String expected) {
         story.orders().start(second -> 100);
         story.group("app", steady().stoppingAt(ofSeconds(60))).members(second -> members);
         story.client("app")
@@ -46,17 +46,14 @@ class UncleanCloseTest {
                 .with(Signal.THREAD_STATE, second -> Signal.THREAD_RUNNING)
                 .closesAt(ofSeconds(75));
 
-        assertThat(story.startAt(ofSeconds(300))
-                        .runUntil(ofSeconds(315))
-                        .verdicts()
-                        .equals("warning group-empty"))
-                .isEqualTo(failed);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(315)).verdicts())
+                .isEqualTo(expected);
     }
 
     static Stream<Arguments> aCleanStopLeavesOnePollAndAMarkerUncommitted() {
         return Stream.of(
-                arguments(21, List.of(), false),
-                arguments(22, List.of(), true),
-                arguments(22, List.of(member("new")), false));
+                arguments(21, List.of(), "advice group-empty"),
+                arguments(22, List.of(), "warning group-empty"),
+                arguments(22, List.of(member("new")), "advice lag-grows"));
     }
 }

@@ -167,15 +167,12 @@ class BacklogDetectorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"630, false", "645, true"})
-    void aStandstillNearTheRetentionIsAWarningAfter45Seconds(int now, boolean warns) {
+    @CsvSource({"630, advice lag-grows", "645, warning retention-risk"})
+    void aStandstillNearTheRetentionIsAWarningAfter45Seconds(int now, String expected) {
         story.config("retention.ms", "600000").group("billing", steady().stoppingAt(ofSeconds(10)));
 
-        assertThat(story.startAt(ofSeconds(600))
-                        .runUntil(ofSeconds(now))
-                        .verdicts()
-                        .equals("warning retention-risk"))
-                .isEqualTo(warns);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(now)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test

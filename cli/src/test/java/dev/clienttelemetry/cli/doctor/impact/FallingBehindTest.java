@@ -173,7 +173,7 @@ class FallingBehindTest {
         story.group("billing", second -> 10 * second - 5 * Math.max(0, second % HOUR - 10 * MINUTE));
 
         assertThat(story.runUntil(ofHours(1).minusMinutes(1)).verdicts()).isEqualTo("critical lag-grows");
-        assertThat(story.runUntil(ofHours(3).minusMinutes(1)).verdicts()).doesNotContain("critical");
+        assertThat(story.runUntil(ofHours(3).minusMinutes(1)).verdicts()).isEmpty();
     }
 
     @ParameterizedTest
@@ -355,7 +355,7 @@ class FallingBehindTest {
                         .runUntil(ofHours(5).plusMinutes(20))
                         .verdicts())
                 .isEqualTo("warning lag-grows");
-        assertThat(story.runUntil(ofHours(6)).verdicts()).doesNotContain("warning");
+        assertThat(story.runUntil(ofHours(6)).verdicts()).isEmpty();
     }
 
     @Test
@@ -634,7 +634,7 @@ class FallingBehindTest {
         story.runUntil(ofHours(12));
 
         assertThat(story.changes()).allMatch(change -> change.time().toSeconds() < 3 * HOUR + 10 * MINUTE);
-        assertThat(story.verdicts()).doesNotContain("critical");
+        assertThat(story.verdicts()).isEmpty();
     }
 
     @Test
@@ -652,7 +652,7 @@ class FallingBehindTest {
         story.orders().end(second -> second < 2000 ? second / 240 : 33);
         story.group("billing", second -> Math.max(0, Math.min(33, second / 240 - 2)));
 
-        assertThat(story.runUntil(ofHours(2)).changes()).noneMatch(change -> change.rule() == LAG_GROWS);
+        assertThat(story.runUntil(ofHours(2)).timeline()).isEmpty();
     }
 
     @Test

@@ -88,7 +88,7 @@ class LearnedLimitsTest {
                         .runUntil(ofHours(3))
                         .verdicts())
                 .startsWith("critical");
-        assertThat(story.runUntil(ofHours(8)).verdicts()).doesNotContain("critical");
+        assertThat(story.runUntil(ofHours(8)).verdicts()).isEmpty();
     }
 
     @Test
@@ -220,11 +220,11 @@ class LearnedLimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 1", "15, 26"})
-    void aDelayThatAReleaseAddsAlertsOnceUntilItHasBecomeNormal(long minutes, long hours) {
+    @CsvSource({"5, 1, advice lag-grows", "15, 26, ''"})
+    void aDelayThatAReleaseAddsAlertsOnceUntilItHasBecomeNormal(long minutes, long hours, String afterwards) {
         story.group("billing", second -> 10 * Math.max(Math.min(second, DAY), second - minutes * MINUTE));
 
-        assertThat(story.runUntil(ofDays(1).plusHours(hours)).verdicts()).doesNotContain("critical");
+        assertThat(story.runUntil(ofDays(1).plusHours(hours)).verdicts()).isEqualTo(afterwards);
         story.runUntil(ofDays(3));
 
         assertThat(alerts()).hasSize(1);

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.finding.Rule.RETENTION_RISK;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +39,7 @@ class LostRecordsTest {
         story.orders().start(position);
         story.group("billing", second -> position.applyAsLong(Math.max(0, second - 5)));
 
-        assertThat(story.runUntil(ofSeconds(1200)).changes()).noneMatch(change -> change.rule() == RETENTION_RISK);
+        assertThat(story.runUntil(ofSeconds(1200)).timeline()).isEmpty();
     }
 
     @Test
@@ -48,7 +47,7 @@ class LostRecordsTest {
         story.orders().start(second -> Math.max(0, 10 * Math.min(second, 604) - 20));
         story.group("billing", second -> Math.max(0, 10 * Math.min(second, 600) - 20));
 
-        assertThat(story.runUntil(ofSeconds(1500)).changes()).noneMatch(change -> change.rule() == RETENTION_RISK);
+        assertThat(story.runUntil(ofSeconds(1500)).timeline()).isEqualTo("critical partition-stuck at 735 s");
         assertThat(story.finding().consequences()).noneMatch(each -> each.contains("deleted at least"));
     }
 

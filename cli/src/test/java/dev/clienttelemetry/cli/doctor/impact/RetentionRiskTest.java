@@ -28,16 +28,13 @@ class RetentionRiskTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"51, false", "52, true"})
-    void theLogStartMayBeOneMarkerAndOneAutoCommitAhead(int passed, boolean lost) {
+    @CsvSource({"51, advice lag-grows", "52, critical retention-risk"})
+    void theLogStartMayBeOneMarkerAndOneAutoCommitAhead(int passed, String expected) {
         story.orders().start(second -> 10 * (second - 300) + (second < 330 ? 0 : passed));
         story.group("billing", second -> 10 * (second - 300));
 
-        assertThat(story.startAt(ofSeconds(300))
-                        .runUntil(ofSeconds(345))
-                        .verdicts()
-                        .equals("critical retention-risk"))
-                .isEqualTo(lost);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(345)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
