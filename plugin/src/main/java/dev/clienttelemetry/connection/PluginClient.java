@@ -46,6 +46,12 @@ public enum PluginClient {
         return permission;
     }
 
+    /** Returns what to check if nothing accepts this client's connections. */
+    public String addressAdvice() {
+        return ". If the broker has started, check " + prefix
+                + "bootstrap.servers if it is set, and otherwise the broker's advertised.listeners";
+    }
+
     /** Returns the keys that Kafka defines for this kind of client. */
     public Set<String> configNames() {
         return definition.names();

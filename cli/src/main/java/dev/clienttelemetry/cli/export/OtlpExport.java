@@ -20,6 +20,7 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.resources.Resource;
+import java.net.MalformedURLException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.HashMap;
@@ -85,7 +86,12 @@ public final class OtlpExport implements AutoCloseable {
                     .getOpenTelemetrySdk();
         } catch (ConfigurationException | IllegalArgumentException e) {
             sdkLog.close();
-            throw new IllegalArgumentException(sdkLog.text("An OTEL_* setting is invalid", e));
+            throw new IllegalArgumentException(
+                    e.getCause() instanceof MalformedURLException
+                            // That exception can quote the start of a password, which it has taken for a port.
+                            ? sdkLog.text("An OTEL_* setting is invalid: " + e.getMessage(), null)
+                                    + ". Percent-encode any password"
+                            : sdkLog.text("An OTEL_* setting is invalid", e));
         }
     }
 

@@ -290,8 +290,8 @@ class ClientMetricsTest {
             Run run = impatiently("security.protocol=SSL\n", "localhost:" + server.getLocalPort());
             assertThat(run.exitCode).isEqualTo(3);
             assertThat(run.err)
-                    .contains("it accepts connections but did not answer in time")
-                    .doesNotContain("does not speak");
+                    .contains("it accepts connections but did not answer in time", "frozen", "tunnel")
+                    .doesNotContain("does not speak", "security.protocol");
         }
     }
 

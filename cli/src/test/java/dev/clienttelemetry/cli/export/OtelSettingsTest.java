@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
@@ -152,6 +153,16 @@ class OtelSettingsTest {
 
         await().atMost(PATIENCE).until(() -> !export.isAlive());
         assertThat(export.err()).contains("files in -Dotel.exporter.otlp.certificate: ", "missing.pem");
+    }
+
+    @Test
+    void aPasswordThatBreaksTheUrlIsNotQuoted() {
+        assertThatThrownBy(() -> new OtlpExport(
+                        Map.of("otel.exporter.otlp.endpoint", "http://u:zq/xyzzy@localhost:1"), line -> {}))
+                .hasMessageContaining("Percent-encode")
+                .message()
+                .doesNotContain("zq", "xyzzy");
+        new OtlpExport(Map.of("otel.exporter.otlp.endpoint", "http://u:zq%2Fxyzzy@localhost:1"), line -> {}).close();
     }
 
     @Test

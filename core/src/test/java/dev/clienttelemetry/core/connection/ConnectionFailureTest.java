@@ -75,8 +75,8 @@ class ConnectionFailureTest {
                         new SslAuthenticationException(
                                 "SSL handshake failed", new CertificateExpiredException("too old")),
                         CANNOT_REACH
-                                + "SSL handshake failed: too old. Check my.ssl.truststore.location. If brokers require"
-                                + " a client certificate, check that too."),
+                                + "SSL handshake failed: too old. Check my.ssl.truststore.location, and if brokers require a client certificate,"
+                                + " my.ssl.keystore.location."),
                 Arguments.of(
                         new SslAuthenticationException(
                                 "SSL handshake failed", new CertificateException("no such name")),
@@ -223,6 +223,16 @@ class ConnectionFailureTest {
             assertThat(failure.text(TIMEOUT))
                     .contains("may be restarting or overloaded")
                     .doesNotContain("advertises", "security.protocol");
+        }
+    }
+
+    @Test
+    void anAdvertisedIpv6AddressKeepsItsBrackets() throws IOException {
+        try (CannedListener broker = new CannedListener(Response.KAFKA)) {
+            ConnectionFailure failure = failure(broker.address(), null);
+            failure.addMetadataProbe(address -> List.of(new Node(1, "::1", 1)));
+
+            assertThat(failure.text(TIMEOUT)).contains("advertises [::1]:1 (");
         }
     }
 

@@ -72,6 +72,12 @@ final class TopicFailures {
             return ". The cluster's policy does not allow the plugin to create the topic. Create the topic by hand, with"
                     + " message.timestamp.type=CreateTime, and limit its size with retention.ms and retention.bytes";
         }
+        if (failure instanceof TopicProducer.NotListeningException) {
+            return PluginClient.PRODUCER.addressAdvice();
+        }
+        if (type(failure).equals("timeout")) {
+            return ". If this persists, look for offline partitions, and for advertised.listeners that cannot be reached";
+        }
         if (failure instanceof SaslAuthenticationException) {
             return ". Check " + PluginClient.PRODUCER.prefix() + "sasl.jaas.config";
         }

@@ -72,6 +72,19 @@ class TopicExporterTest {
         log.close();
     }
 
+    @Test
+    void anAddressThatFailsPointsToTheAdvertisedListeners() {
+        assertThat(TopicFailures.ofCluster(new TopicProducer.NotListeningException("kafka:9092: connection refused"))
+                        .detail())
+                .contains(
+                        "kafka:9092",
+                        "client.telemetry.producer.bootstrap.servers if it is set",
+                        "advertised.listeners");
+        assertThat(TopicFailures.of(new TimeoutException("Expiring 1 record(s)"))
+                        .detail())
+                .contains("offline partitions", "advertised.listeners");
+    }
+
     static Stream<Arguments> refusalsToCreateTheTopic() {
         return Stream.of(
                 Arguments.of(

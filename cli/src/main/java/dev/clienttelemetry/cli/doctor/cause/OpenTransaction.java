@@ -66,7 +66,8 @@ final class OpenTransaction implements Cause {
                             minSeverity,
                             "The consumer is blocked at the last stable offset of " + partition.id()
                                     + ", and the transaction that blocks it is not visible.",
-                            "Look for a hanging transaction with 'kafka-transactions.sh find-hanging'. If it lists one"
+                            "Look for a hanging transaction with 'kafka-transactions.sh find-hanging --topic "
+                                    + partition.id().topic() + "'. If it lists one"
                                     + " in this partition, end it with 'kafka-transactions.sh abort', which discards its"
                                     + " records. A transaction is also invisible if the"
                                     + " doctor's principal is not authorized to describe its transactional id, or if"

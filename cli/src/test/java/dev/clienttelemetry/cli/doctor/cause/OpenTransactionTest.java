@@ -94,7 +94,7 @@ class OpenTransactionTest {
                 .isEqualTo("advice open-transaction");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
         assertThat(story.runUntil(ofSeconds(645)).verdicts()).isEqualTo("warning open-transaction");
-        assertThat(story.finding().remedy()).contains("find-hanging");
+        assertThat(story.finding().remedy()).containsPattern("'kafka-transactions.sh find-hanging --topic [\\w.-]+'");
     }
 
     @Test
@@ -174,6 +174,6 @@ class OpenTransactionTest {
         open(1199);
 
         assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo("critical open-transaction");
-        assertThat(story.finding().remedy()).contains("find-hanging");
+        assertThat(story.finding().remedy()).containsPattern("'kafka-transactions.sh find-hanging --topic [\\w.-]+'");
     }
 }
