@@ -154,6 +154,19 @@ class HiddenTopicsTest {
         assertThat(story.runUntil(ofSeconds(1800)).timeline()).isEqualTo("critical group-empty at 1335 s");
     }
 
+    /** The group's last commit in the hidden topic is seen only minutes later, when its record has become old. */
+    @ParameterizedTest
+    @CsvSource({"60, '', advice group-empty", "900, critical group-empty at 1050 s, critical group-empty"})
+    void aCommitThatWasHiddenDoesNotMakeAStoppedGroupLookSlow(int stop, String timeline, String verdict) {
+        hideOrders(stop - 15, stop + 360);
+        story.group("billing", steady().stoppingAt(ofSeconds(stop)))
+                .commits("refunds", 0, steady().stoppingAt(ofSeconds(stop)))
+                .leavesAt(ofSeconds(stop));
+
+        assertThat(story.runUntil(ofSeconds(stop + 1200)).timeline()).isEqualTo(timeline);
+        assertThat(story.verdicts()).isEqualTo(verdict);
+    }
+
     @Test
     void offsetsThatAreMissingAfterTheTopicHasReturnedAreLost() {
         hideOrders(915, 960);

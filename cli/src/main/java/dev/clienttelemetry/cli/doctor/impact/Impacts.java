@@ -98,9 +98,12 @@ public final class Impacts {
         consumer.byTopic().forEach((topic, partitions) -> {
             List<ConsumerOffsets> offsets =
                     partitions.stream().map(ConsumedPartition::offsets).toList();
-            for (ConsumerOffsets moved :
-                    partitions.get(0).memory().update(offsets, consumer.hasActiveConsumer(topic))) {
-                oldestReadMs.merge(moved.consumerId(), moved.recordAgeMs(moved.sampledOffset() - 1), Math::max);
+            TopicMemory memory = partitions.get(0).memory();
+            for (ConsumerOffsets moved : memory.update(offsets, consumer.hasActiveConsumer(topic))) {
+                // The record may have been consumed at the start of a period that was not observed.
+                long ageMs = moved.recordAgeMs(moved.sampledOffset() - 1)
+                        - memory.progressOf(moved).unobservedMs();
+                oldestReadMs.merge(moved.consumerId(), ageMs, Math::max);
             }
         });
         for (ConsumedPartition each : consumer.partitions()) {

@@ -50,6 +50,7 @@ final class PartitionProgress {
 
     private long endedLengthMs;
     private long cycleMs;
+    private long unobservedMs;
     private final LagOfOne lagOfOne;
 
     PartitionProgress() {
@@ -103,6 +104,7 @@ final class PartitionProgress {
         }
         boolean first = sampledMs == 0;
         long stepMs = first || interrupted ? 0 : countedStepMs(nowMs - sampledMs);
+        unobservedMs = first ? 0 : nowMs - sampledMs - stepMs;
         sampledMs = nowMs;
         interrupted = false;
         cycleMs = 0;
@@ -276,6 +278,11 @@ final class PartitionProgress {
     /** Returns the shorter of two long gaps in close succession if the last sample has ended the second, and otherwise 0. */
     long cycleMs() {
         return cycleMs;
+    }
+
+    /** Returns how much of the time before the last sample was not observed, for example because an ACL hid the topic. */
+    long unobservedMs() {
+        return unobservedMs;
     }
 
     long expectedMs() {

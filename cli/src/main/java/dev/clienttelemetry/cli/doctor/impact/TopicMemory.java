@@ -82,7 +82,7 @@ final class TopicMemory {
         return partition.current() && !progressOf(partition).hasLag(partition);
     }
 
-    private PartitionProgress progressOf(ConsumerOffsets partition) {
+    PartitionProgress progressOf(ConsumerOffsets partition) {
         return Objects.requireNonNull(
                 progressByPartition.get(partition.log().id().partition()));
     }
