@@ -46,7 +46,7 @@ import org.openjdk.jmh.infra.Blackhole;
 @Warmup(iterations = 5, time = 2)
 @Measurement(iterations = 5, time = 2)
 public class ExportMetricsBenchmark {
-    private static final int BURST = 100;
+    static final int BURST = 100;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     /** A payload of a real client. */

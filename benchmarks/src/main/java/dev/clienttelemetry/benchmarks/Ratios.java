@@ -4,10 +4,13 @@
  */
 package dev.clienttelemetry.benchmarks;
 
+import com.sun.management.ThreadMXBean;
 import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.testing.client.RecordedPush;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,7 +51,7 @@ public final class Ratios {
     }
 
     /** Runs for several minutes. It accepts JMH's options, such as {@code -f 1 -i 3}. */
-    public static void main(String[] args) throws RunnerException, CommandLineOptionException {
+    public static void main(String[] args) throws RunnerException, CommandLineOptionException, IOException {
         ChainedOptionsBuilder options = new OptionsBuilder()
                 .parent(new CommandLineOptions(args))
                 .include(ConversionBenchmark.class.getName())
@@ -59,7 +62,7 @@ public final class Ratios {
         new Ratios(new Runner(options.build()).run()).print(System.out);
     }
 
-    private void print(PrintStream out) {
+    private void print(PrintStream out) throws IOException {
         out.println("| payload | decode and encode | this project | throughput | allocation, decode and encode |"
                 + " allocation, this project | bytes in | bytes out |");
         out.println("|---|---|---|---|---|---|---|---|");
@@ -105,21 +108,27 @@ public final class Ratios {
         return converter.apply(instance, pushes.push(1)).bytes().length;
     }
 
-    /** Measures the allocation of the calling thread alone. JMH counts all threads, including the worker. */
-    private static double exportAllocation() {
-        RecordedPush pushes = new RecordedPush(ConversionBenchmark.CONSUMER);
-        com.sun.management.ThreadMXBean threads =
-                (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
+    /**
+     * Measures the allocation of the calling thread alone. JMH counts all threads, including the worker. Each burst waits
+     * for the workers, because a push that is dropped on arrival is not copied.
+     */
+    private static double exportAllocation() throws IOException {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        ExportMetricsBenchmark benchmark = new ExportMetricsBenchmark();
+        benchmark.payload = ConversionBenchmark.CONSUMER;
+        benchmark.setUp();
         long allocated = 0;
-        int rounds = 2000;
-        try (LoadedPlugin plugin = new LoadedPlugin(Map.of("otel.exporter.otlp.endpoint", "http://127.0.0.1:9"))) {
+        int rounds = 50;
+        try {
             for (int i = -rounds; i < rounds; i++) {
-                java.nio.ByteBuffer push = java.nio.ByteBuffer.wrap(pushes.push(i + rounds));
+                benchmark.nextBurst();
                 long before = threads.getCurrentThreadAllocatedBytes();
-                plugin.push(0, push);
+                benchmark.exportMetrics();
                 allocated += i < 0 ? 0 : threads.getCurrentThreadAllocatedBytes() - before;
             }
+        } finally {
+            benchmark.tearDown();
         }
-        return allocated / (double) rounds / pushes.size();
+        return allocated / (double) rounds / ExportMetricsBenchmark.BURST / new RecordedPush(benchmark.payload).size();
     }
 }
