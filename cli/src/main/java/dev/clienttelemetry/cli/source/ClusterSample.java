@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
+import dev.clienttelemetry.core.connection.BootstrapAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ public record ClusterSample(
     public record BrokerSample(int id, String host, int port, String rack) {
         /** Returns {@code host:port}, with an IPv6 address in brackets. */
         public String address() {
-            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+            return BootstrapAddress.format(host, port);
         }
     }
 

@@ -9,13 +9,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses one entry of {@code bootstrap.servers} in the forms that Kafka's clients accept: {@code host:port} or
+ * Parses and formats one entry of {@code bootstrap.servers} in the forms that Kafka's clients accept: {@code host:port} or
  * {@code [IPv6 address]:port}, optionally preceded by a listener name such as {@code SSL://}. Thread-safe.
  */
 public final class BootstrapAddress {
     private static final Pattern ADDRESS = Pattern.compile("(?:[\\w.%-]*://)?\\[?(?<host>[\\w.%:-]*)]?:(?<port>\\d+)");
 
     private BootstrapAddress() {}
+
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
+    public static String format(String host, int port) {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
 
     /** Returns the host without brackets, or null if the address is malformed. */
     static @Nullable String host(String address) {

@@ -15,6 +15,7 @@ import dev.clienttelemetry.cli.source.admin.TopicSampler;
 import dev.clienttelemetry.cli.source.connection.ClusterClock;
 import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.connection.TicketCache;
+import dev.clienttelemetry.core.connection.BootstrapAddress;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.topic.MalformedRecordException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
@@ -190,7 +191,7 @@ public final class TopicFollower implements AutoCloseable {
     }
 
     private static String address(Node broker) {
-        return (broker.host().contains(":") ? "[" + broker.host() + "]" : broker.host()) + ":" + broker.port();
+        return BootstrapAddress.format(broker.host(), broker.port());
     }
 
     private void seek(KafkaConsumer<byte[], byte[]> client) {
