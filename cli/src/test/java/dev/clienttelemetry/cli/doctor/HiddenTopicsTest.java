@@ -213,4 +213,16 @@ class HiddenTopicsTest {
 
         assertThat(story.runUntil(ofSeconds(3000)).timeline()).isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, advice", "15, advice", "915, warning"})
+    void deadLettersAreReportedWhileTheirSourceIsHidden(int hidden, String severity) {
+        hideOrders(hidden, 2400);
+        billing(Deployment.NONE);
+        story.log("orders-dlt", 0).end(second -> 10 * Math.max(0, second - 1500));
+
+        assertThat(story.runUntil(ofSeconds(1560)).diagnosis().findings())
+                .extracting(each -> each.severity() + " " + each.rule())
+                .containsExactly(severity + " dead-letters");
+    }
 }

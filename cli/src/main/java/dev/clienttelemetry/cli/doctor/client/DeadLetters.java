@@ -50,9 +50,8 @@ final class DeadLetters implements Check {
         Optional<Group> producingGroup = groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
         Scope scope = producingGroup.map(Scope::of).orElse(Scope.CLUSTER).withTopic(topic);
         double input = source.map(each -> input(each, groups)).orElse(Double.NaN);
-        // The history of the source is shorter if an ACL has hidden it, and both counts must cover the same length of
-        // time.
-        double deadLetters = written(target, source.map(DeadLetters::historyMs).orElse(Long.MAX_VALUE));
+        // Both counts must cover the same length of time, and the source's history is shorter if an ACL has hidden it.
+        double deadLetters = written(target, Double.isNaN(input) ? Long.MAX_VALUE : historyMs(source.orElseThrow()));
         if (!(deadLetters >= MIN_DEAD_LETTERS)
                 || deadLetters < DEAD_LETTER_SHARE * input
                 || !examination.settings().isDeadLetterTopic(topic, scope)) {
