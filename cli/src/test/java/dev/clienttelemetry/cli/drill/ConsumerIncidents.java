@@ -15,6 +15,7 @@ import static dev.clienttelemetry.cli.drill.Scenario.advice;
 import static dev.clienttelemetry.cli.drill.Scenario.critical;
 import static dev.clienttelemetry.cli.drill.Scenario.warning;
 import static dev.clienttelemetry.cli.drill.Scenario.worsening;
+import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
@@ -87,14 +88,20 @@ final class ConsumerIncidents {
                         .consume(IGNORE)));
     }
 
+    /** On a slow machine, the doctor needs longer to sample the commits that these faults must follow. */
+    private static boolean isFaultDue(Clients c) {
+        return c.seconds() >= FAULT_SECOND && c.drill().hasBaseline(c.name());
+    }
+
     private static void poison(Clients c, String... settings) throws Exception {
-        c.input(10).fork(() -> c.consume(IGNORE, settings)).idleUntil(FAULT_SECOND);
+        c.input(10).fork(() -> c.consume(IGNORE, settings));
+        await().forever().dontCatchUncaughtExceptions().pollInSameThread().until(() -> isFaultDue(c));
         c.write("", 1);
     }
 
     private static void retryForever(Clients c) throws Exception {
         c.input(10).consume((consumer, records) -> {
-            if (c.seconds() > FAULT_SECOND) {
+            if (isFaultDue(c)) {
                 records.partitions()
                         .forEach(partition -> consumer.seek(
                                 partition, records.records(partition).get(0).offset()));
@@ -107,7 +114,7 @@ final class ConsumerIncidents {
     private static void retryOnePartition(Clients c) throws Exception {
         TopicPartition failing = new TopicPartition(c.name(), 1);
         c.input(1, 1, 1).consume((consumer, records) -> {
-            if (c.seconds() > FAULT_SECOND && !records.records(failing).isEmpty()) {
+            if (isFaultDue(c) && !records.records(failing).isEmpty()) {
                 consumer.seek(failing, records.records(failing).get(0).offset());
                 Thread.sleep(1000);
             }
@@ -118,7 +125,7 @@ final class ConsumerIncidents {
         c.input(10)
                 .consume(
                         (consumer, records) -> {
-                            if (c.seconds() < FAULT_SECOND) {
+                            if (!isFaultDue(c)) {
                                 consumer.commitSync();
                             }
                         },
@@ -138,7 +145,7 @@ final class ConsumerIncidents {
 
     private static void pauseOnePartition(Clients c) throws Exception {
         c.input(10, 10, 10).consume((consumer, records) -> {
-            if (c.seconds() > FAULT_SECOND) {
+            if (isFaultDue(c)) {
                 consumer.pause(consumer.assignment().stream()
                         .filter(partition -> partition.partition() == 1)
                         .toList());
@@ -150,7 +157,7 @@ final class ConsumerIncidents {
         c.input(10)
                 .consume(
                         (consumer, records) -> {
-                            if (c.seconds() > FAULT_SECOND && !records.isEmpty()) {
+                            if (isFaultDue(c) && !records.isEmpty()) {
                                 consumer.commitSync();
                                 c.idleUntil(FOREVER);
                             }

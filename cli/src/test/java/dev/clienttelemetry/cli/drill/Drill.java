@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.cli.ClientMetrics;
+import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
@@ -21,6 +22,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -30,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -49,6 +53,7 @@ final class Drill implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
+    private final Map<String, Set<Long>> sampledCommits = new ConcurrentHashMap<>();
 
     /** The work of one thread. */
     interface Task {
@@ -127,6 +132,20 @@ final class Drill implements AutoCloseable {
         for (Scenario scenario : scenarios) {
             fork(scenario.name(), () -> scenario.script().run(new Clients(this, scenario.name(), feeder)));
         }
+    }
+
+    /** Notes a committed offset that the doctor has sampled. Only the first partition of a scenario's topic counts. */
+    void sampled(String group, TopicPartition partition, long offset) {
+        if (partition.equals(new TopicPartition(group, 0))) {
+            sampledCommits
+                    .computeIfAbsent(group, id -> ConcurrentHashMap.newKeySet())
+                    .add(offset);
+        }
+    }
+
+    /** Returns whether the doctor has seen a group make progress often enough to judge it by its baseline. */
+    boolean hasBaseline(String group) {
+        return sampledCommits.getOrDefault(group, Set.of()).size() > Limits.MIN_ADVANCES;
     }
 
     /** Runs {@code client-metrics} on this cluster, and returns the process after it has exited. */

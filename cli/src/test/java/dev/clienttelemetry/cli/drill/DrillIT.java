@@ -17,6 +17,8 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.Source;
 import dev.clienttelemetry.cli.source.live.ClusterSource;
@@ -95,6 +97,7 @@ class DrillIT {
                         .failFast(() -> assertThat(drill.failures()).isEmpty())
                         .untilAsserted(() -> {
                             Snapshot snapshot = reader.nextSample();
+                            noteCommits(drill, snapshot);
                             Diagnosis diagnosis = loop.examine(snapshot);
                             assertThat(diagnosis.errors()).isEmpty();
                             score.add(snapshot.timeMs(), diagnosis.findings());
@@ -280,12 +283,28 @@ class DrillIT {
             while (!findings.isDone()) {
                 for (Observation observation : source.poll(Duration.ofSeconds(1))) {
                     Recordings.add(recording, Replay.trimmed(observation));
+                    if (observation instanceof ClusterSample sample) {
+                        noteCommits(drill, sample);
+                    }
                 }
             }
             return findings.get();
         } finally {
             timer.shutdownNow();
         }
+    }
+
+    private static void noteCommits(Drill drill, ClusterSample sample) {
+        for (GroupSample group : sample.groups()) {
+            group.committed().forEach((partition, offset) -> drill.sampled(group.id(), partition, offset));
+        }
+    }
+
+    private static void noteCommits(Drill drill, Snapshot snapshot) {
+        snapshot.groups().forEach((id, group) -> group.partitions().stream()
+                .filter(each -> !each.committed().isEmpty())
+                .forEach(each ->
+                        drill.sampled(id, each.id(), (long) each.committed().latest())));
     }
 
     private static Source open(Drill drill) {
