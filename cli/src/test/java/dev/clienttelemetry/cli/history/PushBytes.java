@@ -67,6 +67,17 @@ public final class PushBytes {
         return this;
     }
 
+    /** Adds a broker's number of connections of one client software. */
+    public PushBytes connections(String software, String version, int count) {
+        return gauge(
+                "client_telemetry.broker.connections",
+                count,
+                "client_software_name",
+                software,
+                "client_software_version",
+                version);
+    }
+
     /** Adds a monotonic sum. */
     public PushBytes sum(String name, double value, String... attributes) {
         metrics.addMetrics(Metric.newBuilder()

@@ -119,20 +119,8 @@ class FleetViewTest {
                 .at(
                         T,
                         PushBytes.cumulative(1, T)
-                                .gauge(
-                                        "client_telemetry.broker.connections",
-                                        2,
-                                        "client_software_name",
-                                        name,
-                                        "client_software_version",
-                                        version)
-                                .gauge(
-                                        "client_telemetry.broker.connections",
-                                        5,
-                                        "client_software_name",
-                                        "apache-kafka-java",
-                                        "client_software_version",
-                                        "4.4.0")
+                                .connections(name, version, 2)
+                                .connections("apache-kafka-java", "4.4.0", 5)
                                 .bytes()));
 
         assertThat(view().software())
@@ -148,14 +136,8 @@ class FleetViewTest {
     @CsvSource({"13, false", "18, false", "40, true"})
     void theCommandsOwnConnectionsAreNotReportedAsNotPushing(int connections, boolean reported) {
         FleetHistory idle = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        PushBytes report = PushBytes.cumulative(1, T)
-                .gauge(
-                        "client_telemetry.broker.connections",
-                        connections,
-                        "client_software_name",
-                        "apache-kafka-java",
-                        "client_software_version",
-                        Connection.SOFTWARE.version());
+        PushBytes report =
+                PushBytes.cumulative(1, T).connections("apache-kafka-java", Connection.SOFTWARE.version(), connections);
         idle.add(Records.ofBroker(1).at(T, report.bytes()));
 
         SoftwareRow row = SoftwareInventory.of(idle.snapshot(T)).get(0);

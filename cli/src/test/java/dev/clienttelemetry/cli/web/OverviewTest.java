@@ -177,13 +177,7 @@ class OverviewTest {
                 .get(Records.id(1))
                 .software();
         PushBytes report = PushBytes.cumulative(1, Story.ms(45));
-        report.gauge(
-                "client_telemetry.broker.connections",
-                100,
-                "client_software_name",
-                software.name(),
-                "client_software_version",
-                software.version());
+        report.connections(software.name(), software.version(), 100);
         story.add(Records.ofBroker(1).at(Story.ms(45), report.bytes()));
 
         assertThat(viewAt(60).page("").select("#not-pushing tbody").text())
@@ -233,13 +227,7 @@ class OverviewTest {
     @CsvSource({"apache-kafka-java, 4.3.2", "librdkafka, 2.14.1", "kgo, 1.20.0"})
     void aSupportedClientMayStillBeWaitingForItsSubscription(String name, String version) throws Exception {
         PushBytes report = PushBytes.cumulative(1, Story.ms(0));
-        report.gauge(
-                "client_telemetry.broker.connections",
-                100,
-                "client_software_name",
-                name,
-                "client_software_version",
-                version);
+        report.connections(name, version, 100);
         story.add(Records.ofBroker(1).at(Story.ms(0), report.bytes()));
 
         assertThat(viewAt(30).page("").select("#not-pushing tbody").text()).contains("five minutes");
@@ -311,13 +299,7 @@ class OverviewTest {
     void connectionsWithoutASoftwareNameAppearOnlyOnTheSoftwarePage() throws Exception {
         PushBytes report = PushBytes.cumulative(1, Story.ms(0));
         for (String name : new String[] {"unknown", "sarama"}) {
-            report.gauge(
-                    "client_telemetry.broker.connections",
-                    4,
-                    "client_software_name",
-                    name,
-                    "client_software_version",
-                    "unknown");
+            report.connections(name, "unknown", 4);
         }
         story.add(Records.ofBroker(1).at(Story.ms(0), report.bytes()));
 

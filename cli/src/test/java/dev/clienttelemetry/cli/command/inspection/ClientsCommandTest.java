@@ -128,13 +128,7 @@ class ClientsCommandTest {
     void connectionsWithoutASoftwareNameAppearOnlyInTheTable() {
         PushBytes report = PushBytes.cumulative(1, T);
         for (String name : List.of("unknown", "sarama")) {
-            report.gauge(
-                    "client_telemetry.broker.connections",
-                    4,
-                    "client_software_name",
-                    name,
-                    "client_software_version",
-                    "unknown");
+            report.connections(name, "unknown", 4);
         }
 
         List<String> lines = textWhileOnlyCheckoutPushes(
