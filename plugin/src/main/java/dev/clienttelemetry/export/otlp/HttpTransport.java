@@ -102,14 +102,29 @@ final class HttpTransport extends OtlpTransport {
     /** Describes the target of a redirect, and recommends it only if it looks like an OTLP endpoint that has moved. */
     private String redirect(HttpUrl target, KnownSecrets secrets) {
         HttpUrl url = settings().url();
-        String shown = secrets.hidden(Quoted.line(OtlpSettings.shown(target)));
+        String shown = shown(target, secrets);
         boolean newQuery = target.query() != null && !target.query().equals(url.query());
         if (newQuery || target.equals(url) || !target.encodedPath().endsWith(OtlpSettings.HTTP_PATH)) {
             return shown + ", perhaps a login page" + OtlpResponses.CHECK_CREDENTIALS + OtlpResponses.CHECK_ADDRESS;
         }
-        String omitted = settings().properties().hasMetricsKey("endpoint") ? "\\?.*" : OtlpSettings.HTTP_PATH + "$";
-        return shown + "; if you trust that address, set otel.exporter.otlp.endpoint=" + shown.replaceFirst(omitted, "")
-                + " (keep any credentials and query of the old value)";
+        return shown + "; if you trust that address, set otel.exporter.otlp.endpoint="
+                + shown(endpointFor(target), secrets) + " (keep any credentials and query of the old value)";
+    }
+
+    /** Returns the value, without a query, that the endpoint's key needs to reach a URL that ends with OTLP's path. */
+    private HttpUrl endpointFor(HttpUrl target) {
+        HttpUrl.Builder endpoint = target.newBuilder().query(null);
+        if (!settings().properties().hasMetricsKey("endpoint")) {
+            // The general key takes a base URL, to which OTLP's path is appended.
+            String path = target.encodedPath();
+            String basePath = path.substring(0, path.length() - OtlpSettings.HTTP_PATH.length());
+            endpoint.encodedPath(basePath.isEmpty() ? "/" : basePath);
+        }
+        return endpoint.build();
+    }
+
+    private static String shown(HttpUrl url, KnownSecrets secrets) {
+        return secrets.hidden(Quoted.line(OtlpSettings.shown(url)));
     }
 
     /**
