@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives the settings for a Kafka client that connects a broker to its own cluster. The defaults are the advertised
  * address and the security settings of the inter-broker listener, and the operator can override them with the client's
- * {@linkplain PluginClient#prefix prefixed keys}.
+ * {@linkplain PluginClient#prefix prefixed keys}. A key store or trust store that these keys name replaces the broker's
+ * as a whole.
  */
 public final class ClientSettings {
     private static final String INTER_BROKER_LISTENER = "inter.broker.listener.name";
@@ -245,7 +246,7 @@ public final class ClientSettings {
     private void putSsl(Map<String, Object> settings, String listener) {
         String listenerPrefix = listenerPrefix(listener);
         for (String key : kind.configNames()) {
-            if (!key.startsWith("ssl.")) {
+            if (!key.startsWith("ssl.") || belongsToOwnStore(key)) {
                 continue;
             }
             Object value = broker.get(listenerPrefix + key);
@@ -256,6 +257,11 @@ public final class ClientSettings {
                 settings.put(key, value);
             }
         }
+    }
+
+    /** A store that the operator names inherits nothing, because the broker's type and passwords need not fit it. */
+    private boolean belongsToOwnStore(String key) {
+        return Stream.of(SslStore.KEY_STORE, SslStore.TRUST_STORE).anyMatch(store -> store.hasKey(key) && store.isNamedIn(own));
     }
 
     private void putKerberosServiceName(Map<String, Object> settings, String listener) {

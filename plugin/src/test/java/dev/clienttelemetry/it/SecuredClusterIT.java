@@ -81,7 +81,46 @@ class SecuredClusterIT {
             ids.add(push(broker, "User:orders", login("orders", certificates)));
             ids.add(push(broker, "User:CN=billing", certificate("billing", certificates, broker)));
 
-            Map<String, Object> reading = new HashMap<>(login(CONSOLE_USER, certificates));
+            awaitPushesInTheTopic(broker, login(CONSOLE_USER, certificates), ids);
+            assertThat(broker.node().log()).doesNotContain("-secret", "changeit", "has no authorizer");
+        }
+    }
+
+    /** The broker's own certificate has no permissions, so only the plugin's principal can subscribe and write the topic. */
+    @Test
+    void thePluginAuthenticatesWithItsOwnStoresIfTheBrokersHaveOtherFormats() throws Exception {
+        Certificates certificates = new Certificates(directory);
+        String password = new String(certificates.password());
+        Certificates.Identity brokers = certificates.issue("broker");
+        Path ownKeyStore = certificates.issue(PLUGIN_USER).keyStore();
+        BrokerWithPlugin.Builder builder = withAuthorizerSubscriptionsAndTopic()
+                .cluster(cluster -> cluster.listener(CERTIFICATES, "SSL").listener(OPEN, "PLAINTEXT"))
+                .property("super.users", "User:ANONYMOUS;User:CN=" + PLUGIN_USER)
+                .property("ssl.client.auth", "required")
+                .property("ssl.keystore.type", "PEM")
+                .property("ssl.keystore.key", Files.readString(brokers.key()))
+                .property("ssl.keystore.certificate.chain", Files.readString(brokers.certificate()))
+                .property("ssl.truststore.location", certificates.trustStore().toString())
+                .property("ssl.truststore.password", password);
+        for (String prefix : List.of("client.telemetry.admin.", "client.telemetry.producer.")) {
+            builder.property(prefix + "ssl.keystore.location", ownKeyStore.toString())
+                    .property(prefix + "ssl.keystore.password", password)
+                    .property(prefix + "ssl.truststore.type", "PEM")
+                    .property(prefix + "ssl.truststore.location", certificates.authorityPem().toString());
+        }
+
+        try (BrokerWithPlugin broker = builder.start()) {
+            Map<String, Object> open = Map.of("bootstrap.servers", broker.cluster().bootstrapServers(OPEN));
+            broker.awaitRequestedMetrics(OPEN, List.of("org.apache.kafka."));
+            String id = push(broker, "User:ANONYMOUS", open);
+
+            awaitPushesInTheTopic(broker, open, Set.of(id));
+            assertThat(broker.node().log()).doesNotContain(password);
+        }
+    }
+
+    private static void awaitPushesInTheTopic(BrokerWithPlugin broker, Map<String, Object> security, Set<String> ids) {
+            Map<String, Object> reading = new HashMap<>(security);
             reading.put("enable.metrics.push", "false");
             // The documented ACLs allow no group.
             reading.put("group.id", null);
@@ -97,16 +136,24 @@ class SecuredClusterIT {
                     return written.containsAll(ids);
                 });
             }
-            assertThat(broker.node().log()).doesNotContain("-secret", "changeit", "has no authorizer");
-        }
     }
 
-    private BrokerWithPlugin.Builder builder(Certificates certificates) throws IOException {
+    private BrokerWithPlugin.Builder withAuthorizerSubscriptionsAndTopic() throws IOException {
         Path subscriptions = Files.writeString(
                 directory.resolve("client-metrics.yaml"),
                 "subscriptions: [{name: all, metrics: [org.apache.kafka.], interval: 1s}]\n");
         return BrokerWithPlugin.builder()
                 .interval(null)
+                .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .property("client.telemetry.exporters", "otlp,topic")
+                .property("client.telemetry.topic.partitions", "1")
+                .property("client.telemetry.topic.replication.factor", "1")
+                .property("client.telemetry.subscriptions.path", subscriptions.toString())
+                .property("client.telemetry.subscriptions.refresh.ms", "500");
+    }
+
+    private BrokerWithPlugin.Builder builder(Certificates certificates) throws IOException {
+        return withAuthorizerSubscriptionsAndTopic()
                 .cluster(cluster -> cluster.listener(SCRAM, "SASL_SSL")
                         .listener(CERTIFICATES, "SSL")
                         .listener(OPEN, "PLAINTEXT"))
@@ -120,15 +167,9 @@ class SecuredClusterIT {
                 .property("sasl.enabled.mechanisms", ScramMechanism.SCRAM_SHA_512.mechanismName())
                 .property("sasl.mechanism.inter.broker.protocol", ScramMechanism.SCRAM_SHA_512.mechanismName())
                 .property("listener.name.scram.scram-sha-512.sasl.jaas.config", jaas("broker"))
-                .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .property("super.users", "User:ANONYMOUS")
-                .property("client.telemetry.exporters", "otlp,topic")
-                .property("client.telemetry.topic.partitions", "1")
-                .property("client.telemetry.topic.replication.factor", "1")
                 .property("client.telemetry.producer.sasl.mechanism", "SCRAM-SHA-512")
                 .property("client.telemetry.producer.sasl.jaas.config", jaas(PLUGIN_USER))
-                .property("client.telemetry.subscriptions.path", subscriptions.toString())
-                .property("client.telemetry.subscriptions.refresh.ms", "500")
                 .property("client.telemetry.admin.sasl.mechanism", "SCRAM-SHA-512")
                 .property("client.telemetry.admin.sasl.jaas.config", jaas(PLUGIN_USER));
     }
