@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import okhttp3.Protocol;
 import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
@@ -107,7 +108,8 @@ final class CallTrace extends EventListener {
             if (used != null) {
                 sockets.timedOutPort = port;
             }
-            return ExportResult.of(used == null ? Outcome.RETRY : Outcome.TIMEOUT, TIMEOUT, stage.timeout + within);
+            String detail = stage.timeout + within + (lacksHttp2(settings) ? OtlpResponses.ENABLE_ALPN : "");
+            return ExportResult.of(used == null ? Outcome.RETRY : Outcome.TIMEOUT, TIMEOUT, detail);
         }
         boolean stale = used != null && !newConnection && stage != Stage.READING;
         if (stale && port == sockets.timedOutPort) {
@@ -157,6 +159,13 @@ final class CallTrace extends EventListener {
                     "the proxy did not connect to the endpoint: " + reason
                             + "; check the proxy, or add the endpoint's host to the JVM's http.nonProxyHosts");
         }
+        if (lacksHttp2(settings)) {
+            // The reason would only quote the HTTP/2 frames that OkHttp has tried to read as text.
+            return ExportResult.of(
+                    outcome,
+                    ExportResult.CONNECTION_CLOSED,
+                    "the connection broke before a response arrived" + OtlpResponses.ENABLE_ALPN);
+        }
         // With TLS 1.3, a client learns only after its handshake that its certificate was rejected.
         String speaks = "the endpoint speaks " + settings.protocol().description();
         return ExportResult.of(
@@ -191,6 +200,12 @@ final class CallTrace extends EventListener {
             return "the connection broke: " + reason;
         }
         return null;
+    }
+
+    /** OkHttp falls back to HTTP/1.1 if the TLS handshake does not select HTTP/2. Without TLS, gRPC has no fallback. */
+    private boolean lacksHttp2(OtlpSettings settings) {
+        Connection used = connection;
+        return settings.protocol() == OtlpProtocol.GRPC && used != null && used.protocol() == Protocol.HTTP_1_1;
     }
 
     private boolean isOpeningTunnel() {

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import okhttp3.Protocol;
 import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
@@ -116,6 +117,9 @@ final class GrpcTransport extends OtlpTransport {
 
     private ExportResult notGrpc(Response response) {
         ExportResult answer = OtlpResponses.http(response.code(), response.header("retry-after"), "", clock.instant());
+        if (response.protocol() == Protocol.HTTP_1_1) {
+            answer = answer.withDetail(answer.detail() + OtlpResponses.ENABLE_ALPN);
+        }
         if (answer.outcome() == ExportResult.Outcome.CONTENT_REJECTED) {
             // An endpoint that speaks gRPC would have responded with a gRPC status.
             return answer.withOutcome(

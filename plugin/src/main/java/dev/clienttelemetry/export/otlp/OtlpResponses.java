@@ -66,6 +66,8 @@ final class OtlpResponses {
             "; check the credentials in otel.exporter.otlp.headers or " + HeadersFile.KEY;
     static final String CHECK_ADDRESS =
             "; check host, port and path in otel.exporter.otlp.endpoint, and otel.exporter.otlp.protocol";
+    static final String ENABLE_ALPN = "; gRPC needs HTTP/2, which the endpoint did not offer in the TLS handshake;"
+            + " enable ALPN with h2 on the endpoint or its load balancer, or use OTLP over HTTP";
 
     private static final String CHECK_BACKEND = "; see the backend's log";
 
