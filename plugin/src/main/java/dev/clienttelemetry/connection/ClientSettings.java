@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.connection;
 
+import dev.clienttelemetry.core.connection.InvalidSettings;
+import dev.clienttelemetry.core.connection.ClientDescription;
+import dev.clienttelemetry.core.connection.Probes;
 import dev.clienttelemetry.core.connection.BootstrapAddress;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
@@ -84,7 +87,6 @@ public final class ClientSettings {
     public static Map<String, Object> check(PluginClient kind, Map<String, ?> broker, String clientId) {
         Map<String, Object> settings = of(kind, broker, clientId);
         rejectPemAsPath(kind, settings);
-        ConnectionFailure failure = failure(kind, settings);
         List<String> addresses;
         try {
             addresses = kind.parse(settings).getList(BOOTSTRAP_SERVERS);
@@ -93,7 +95,7 @@ public final class ClientSettings {
         }
         for (String address : addresses) {
             if (BootstrapAddress.port(address) == null) {
-                throw new ConfigException(failure.invalidAddress(address));
+                throw new ConfigException(new InvalidSettings(kind::settingName).invalidAddress(address));
             }
         }
         return settings;
@@ -138,18 +140,17 @@ public final class ClientSettings {
      * @param settings as {@link #of} returns them
      */
     public static ConnectionFailure failure(PluginClient kind, Map<String, Object> settings) {
-        return failure(kind, settings, new ListenerProbe(PROBE_TIMEOUT));
+        Probes probes = Probes.of(new ListenerProbe(PROBE_TIMEOUT))
+                .withHandshake(cause -> KeyStoreExpiry.explain(cause, kind, settings));
+        return new ConnectionFailure(describe(kind, settings), probes);
     }
 
-    static ConnectionFailure failure(PluginClient kind, Map<String, Object> settings, ListenerProbe probe) {
-        ConnectionFailure failure = new ConnectionFailure(
+    static ClientDescription describe(PluginClient kind, Map<String, Object> settings) {
+        return new ClientDescription(
                 ConfigText.of(settings.get(BOOTSTRAP_SERVERS)),
                 ConfigText.of(settings.getOrDefault(SECURITY_PROTOCOL, "PLAINTEXT")),
-                key -> kind.prefix() + key,
-                kind.permission(),
-                probe);
-        failure.addTlsDiagnosis(cause -> KeyStoreExpiry.explain(cause, kind, settings));
-        return failure;
+                kind::settingName,
+                kind.permission());
     }
 
     private Map<String, Object> derive(String clientId) {

@@ -41,6 +41,11 @@ public enum PluginClient {
         return prefix;
     }
 
+    /** Returns the key with which the operator configures one of the client's settings. */
+    String settingName(String setting) {
+        return prefix + setting;
+    }
+
     /** Returns the permissions that its principal needs. */
     public String permission() {
         return permission;

@@ -153,7 +153,7 @@ class ExpiredKeyStoreTest {
             Throwable failure =
                     catchThrowable(() -> admin.describeCluster().nodes().get());
             assertThat(failure).hasCauseInstanceOf(SslAuthenticationException.class);
-            return ClientSettings.failure(PluginClient.ADMIN, settings).text(failure);
+            return ClientSettings.failure(PluginClient.ADMIN, settings).probeAndExplain(failure);
         }
     }
 

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.it;
 
+import dev.clienttelemetry.core.connection.ClientDescription;
+import dev.clienttelemetry.core.connection.Probes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -233,7 +235,7 @@ class SubscriptionSourcesIT {
     private static Map<String, Map<String, String>> subscriptions(Admin admin) throws Exception {
         return new AdminClusterSubscriptions(
                         admin,
-                        new ConnectionFailure("b", null, key -> key, "all", new ListenerProbe(Duration.ofSeconds(1))))
+                        new ConnectionFailure(new ClientDescription("b", "PLAINTEXT", key -> key, "all"), Probes.of(new ListenerProbe(Duration.ofSeconds(1)))))
                 .read();
     }
 

@@ -61,9 +61,9 @@ class ConnectionFailureTest {
     @TempDir
     private Path dir;
 
-    private static ConnectionFailure failure(String servers, String protocol) {
-        return new ConnectionFailure(
-                servers, protocol, key -> "my." + key, "READ on it", new ListenerProbe(Duration.ofSeconds(20)));
+    private static ConnectionFailure failure(String servers, String protocol, Node... advertised) {
+        return new ConnectionFailure(new ClientDescription(servers, protocol, key -> "my." + key, "READ on it"),
+                Probes.of(new ListenerProbe(Duration.ofSeconds(20))).withMetadata(address -> List.of(advertised)));
     }
 
     static Stream<Arguments> failures() {
@@ -105,7 +105,7 @@ class ConnectionFailureTest {
     @ParameterizedTest
     @MethodSource("failures")
     void explainsTheFailureAndTheRemedy(Exception cause, String text) {
-        assertThat(failure(SERVERS, "SASL_PLAINTEXT").text(cause)).isEqualTo(text);
+        assertThat(failure(SERVERS, "SASL_PLAINTEXT").probeAndExplain(cause)).isEqualTo(text);
     }
 
     @Test
@@ -113,13 +113,13 @@ class ConnectionFailureTest {
         String refused = RefusedConnection.uncapitalized();
         TimeoutException timeout = new TimeoutException("No node");
 
-        assertThat(failure("localhost:1", "PLAINTEXT").text(timeout))
+        assertThat(failure("localhost:1", "PLAINTEXT").probeAndExplain(timeout))
                 .isEqualTo(
                         "Cannot reach the cluster at localhost:1: " + refused + ". Check that a broker listens there.");
-        assertThat(failure("localhost:1,no-such-host.invalid:2", null).text(timeout))
+        assertThat(failure("localhost:1,no-such-host.invalid:2", "PLAINTEXT").probeAndExplain(timeout))
                 .isEqualTo("Cannot reach the cluster at localhost:1,no-such-host.invalid:2: localhost:1 " + refused
                         + "; no-such-host.invalid:2 unknown host. Check that a broker listens there.");
-        assertThat(failure("no-such-host.invalid:2", null).text(timeout))
+        assertThat(failure("no-such-host.invalid:2", "PLAINTEXT").probeAndExplain(timeout))
                 .isEqualTo(
                         "Cannot reach the cluster at no-such-host.invalid:2: unknown host. Check the name, and DNS.");
     }
@@ -132,11 +132,11 @@ class ConnectionFailureTest {
             listener.start();
             String address = "localhost:" + server.getLocalPort();
 
-            assertThat(failure(address, "sasl_plaintext").text(new TimeoutException("No node")))
+            assertThat(failure(address, "sasl_plaintext").probeAndExplain(new TimeoutException("No node")))
                     .isEqualTo(
                             "Cannot reach the cluster at " + address + ": " + address + " speaks TLS, and the security"
                                     + " protocol is SASL_PLAINTEXT. Set my.security.protocol to SSL or SASL_SSL.");
-            assertThat(failure(address, "SASL_SSL").text(new SslAuthenticationException("unknown authority")))
+            assertThat(failure(address, "SASL_SSL").probeAndExplain(new SslAuthenticationException("unknown authority")))
                     .startsWith("Cannot reach the cluster at " + address + ": unknown authority. ");
         }
     }
@@ -149,8 +149,8 @@ class ConnectionFailureTest {
             listener.setDaemon(true);
             listener.start();
 
-            assertThat(failure("localhost:" + server.getLocalPort(), null)
-                            .wrongProtocol()
+            assertThat(failure("localhost:" + server.getLocalPort(), "PLAINTEXT")
+                            .probeForWrongProtocol()
                             .orElseThrow())
                     .contains(cause);
         }
@@ -163,7 +163,7 @@ class ConnectionFailureTest {
         try {
             String address = "localhost:" + server.getAddress().getPort();
 
-            assertThat(failure(address, null).wrongProtocol())
+            assertThat(failure(address, "PLAINTEXT").probeForWrongProtocol())
                     .hasValue(
                             "Cannot reach the cluster at " + address + ": " + address + " is not a Kafka listener, and"
                                     + " responds with another protocol such as HTTP. Check the port in my.bootstrap.servers.");
@@ -177,7 +177,7 @@ class ConnectionFailureTest {
     @ValueSource(strings = {"PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"})
     void aClosedConnectionIsNotBlamedOnTheSecurityProtocol(String protocol) throws IOException {
         try (CannedListener tunnel = new CannedListener(Response.NONE)) {
-            assertThat(failure("localhost:1," + tunnel.address(), protocol).text(TIMEOUT))
+            assertThat(failure("localhost:1," + tunnel.address(), protocol).probeAndExplain(TIMEOUT))
                     .contains("closes them without a response", "may be restarting", "tunnel", "ZooKeeper")
                     .doesNotContain("protocol", "PLAINTEXT");
         }
@@ -188,12 +188,12 @@ class ConnectionFailureTest {
     void aSecurityProtocolThatHasWorkedIsNotQuestioned(String protocol, Response response) throws IOException {
         try (CannedListener broker = new CannedListener(response)) {
             ConnectionFailure failure = failure(broker.address(), protocol);
-            assertThat(failure.text(TIMEOUT)).contains("my.security.protocol", "advertised.listeners");
+            assertThat(failure.probeAndExplain(TIMEOUT)).contains("my.security.protocol", "advertised.listeners");
 
             failure.settingsHaveWorked();
 
-            assertThat(failure.text(TIMEOUT)).contains("may be restarting").doesNotContain("protocol");
-            assertThat(failure.text(new SaslAuthenticationException("Invalid password")))
+            assertThat(failure.probeAndExplain(TIMEOUT)).contains("may be restarting").doesNotContain("protocol");
+            assertThat(failure.probeAndExplain(new SaslAuthenticationException("Invalid password")))
                     .contains("Check my.sasl.jaas.config");
         }
     }
@@ -210,17 +210,16 @@ class ConnectionFailureTest {
             String protocol, Response healthy, Response faulty, String outcome) throws IOException {
         try (CannedListener first = new CannedListener(healthy);
                 CannedListener second = new CannedListener(faulty)) {
-            ConnectionFailure failure = failure(first.address(), protocol);
-            failure.addMetadataProbe(address -> List.of(node(1, first), node(2, second)));
+            ConnectionFailure failure = failure(first.address(), protocol, node(1, first), node(2, second));
 
-            assertThat(failure.text(TIMEOUT))
+            assertThat(failure.probeAndExplain(TIMEOUT))
                     .contains("broker 2 advertises " + second.address() + " (" + outcome + ")")
                     .contains("advertised.listeners", "may also just be down")
                     .doesNotContain("security.protocol");
 
             second.respondWith(healthy);
 
-            assertThat(failure.text(TIMEOUT))
+            assertThat(failure.probeAndExplain(TIMEOUT))
                     .contains("may be restarting or overloaded")
                     .doesNotContain("advertises", "security.protocol");
         }
@@ -229,20 +228,18 @@ class ConnectionFailureTest {
     @Test
     void anAdvertisedIpv6AddressKeepsItsBrackets() throws IOException {
         try (CannedListener broker = new CannedListener(Response.KAFKA)) {
-            ConnectionFailure failure = failure(broker.address(), null);
-            failure.addMetadataProbe(address -> List.of(new Node(1, "::1", 1)));
+            ConnectionFailure failure = failure(broker.address(), "PLAINTEXT", new Node(1, "::1", 1));
 
-            assertThat(failure.text(TIMEOUT)).contains("advertises [::1]:1 (");
+            assertThat(failure.probeAndExplain(TIMEOUT)).contains("advertises [::1]:1 (");
         }
     }
 
     @Test
     void anAdvertisedHostCannotForgeALine() throws IOException {
         try (CannedListener broker = new CannedListener(Response.KAFKA)) {
-            ConnectionFailure failure = failure(broker.address(), null);
-            failure.addMetadataProbe(address -> List.of(new Node(1, "a\nERROR \033[2J" + "b".repeat(30_000), 9092)));
+            ConnectionFailure failure = failure(broker.address(), "PLAINTEXT", new Node(1, "a\nERROR \033[2J" + "b".repeat(30_000), 9092));
 
-            assertThat(failure.text(TIMEOUT))
+            assertThat(failure.probeAndExplain(TIMEOUT))
                     .contains("invalid address")
                     .doesNotContain("\n", "\033")
                     .hasSizeLessThan(1_000);
@@ -324,7 +321,7 @@ class ConnectionFailureTest {
         settings.putAll(own);
         Throwable thrown = catchThrowable(() -> Admin.create(settings).close(Duration.ZERO));
         assertThat(thrown).as("Kafka accepts it").isInstanceOf(KafkaException.class);
-        String text = failure("localhost:1", own.get("security.protocol")).text(thrown);
+        String text = failure("localhost:1", own.getOrDefault("security.protocol", "PLAINTEXT")).probeAndExplain(thrown);
         assertThat(text).doesNotContain("s3cret", "\n", "Failed to create new", "Failed create new");
         return text;
     }

@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.cli.command.option;
 
+import dev.clienttelemetry.core.connection.InvalidSettings;
+import dev.clienttelemetry.core.connection.ClientDescription;
+import dev.clienttelemetry.core.connection.Probes;
 import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.connection.KerberosCredentials;
 import dev.clienttelemetry.cli.source.connection.MetadataProbe;
@@ -66,6 +69,8 @@ public final class ClusterOptions {
             AdminClientConfig.SECURITY_PROTOCOL_CONFIG,
             SaslConfigs.SASL_MECHANISM);
 
+    private final InvalidSettings invalidSettings = new InvalidSettings(this::settingName);
+
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
@@ -104,10 +109,19 @@ public final class ClusterOptions {
         return bootstrapServer == null ? "the cluster" : bootstrapServer.split(",", 2)[0];
     }
 
+    /** Opens the cluster's subscriptions for a command that only reads them. */
     public ClusterSubscriptions open() throws ClusterException {
+        return openSubscriptions("DESCRIBE_CONFIGS on the cluster");
+    }
+
+    /** Opens the cluster's subscriptions for a command that changes them. */
+    public ClusterSubscriptions openToApply() throws ClusterException {
+        return openSubscriptions("DESCRIBE_CONFIGS on the cluster, and ALTER_CONFIGS to apply subscriptions");
+    }
+
+    private ClusterSubscriptions openSubscriptions(String permission) throws ClusterException {
         Map<String, Object> settings = settings();
-        String toWrite = spec.name().equals("apply") ? ", and ALTER_CONFIGS to apply subscriptions" : "";
-        ConnectionFailure failure = failure(settings, "DESCRIBE_CONFIGS on the cluster" + toWrite);
+        ConnectionFailure failure = checkBeforeConnecting(settings, permission);
         try {
             return new AdminClusterSubscriptions(Admin.create(settings), failure);
         } catch (KafkaException e) {
@@ -118,7 +132,7 @@ public final class ClusterOptions {
     /** Checks the settings, and returns a connection for a source. The cluster need not be reachable yet. */
     public Connection connection() throws ClusterException {
         Map<String, Object> settings = settings();
-        ConnectionFailure failure = failure(settings, "the permissions that installation.md lists");
+        ConnectionFailure failure = checkBeforeConnecting(settings, "the permissions that installation.md lists");
         try {
             Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
@@ -126,7 +140,7 @@ public final class ClusterOptions {
                 throw notCreated(e, failure);
             }
         }
-        return new Connection(settings, failure::text, failure::settingsHaveWorked);
+        return new Connection(settings, failure::probeAndExplain, failure::settingsHaveWorked);
     }
 
     private Map<String, Object> settings() {
@@ -164,7 +178,7 @@ public final class ClusterOptions {
             INTERPRETED.forEach(key -> settings.computeIfPresent(key, resolved::getOrDefault));
         } catch (KafkaException e) {
             throw new SettingsException(
-                    "In --command-config: " + failure("", "PLAINTEXT", "").text(e));
+                    "In --command-config: " + invalidSettings.explain(e));
         }
     }
 
@@ -181,38 +195,39 @@ public final class ClusterOptions {
 
     private AdminClientConfig validated(Map<String, Object> settings) {
         String bootstrap = String.valueOf(settings.get(BOOTSTRAP));
-        ConnectionFailure failure = failure(bootstrap, "PLAINTEXT", "");
         String withoutPort = ListenerProbe.addressWithoutPort(bootstrap);
         if (withoutPort != null) {
-            throw new SettingsException(failure.invalidAddress(withoutPort));
+            throw new SettingsException(invalidSettings.invalidAddress(withoutPort));
         }
         try {
             return new AdminClientConfig(settings);
         } catch (KafkaException e) {
-            throw new SettingsException("In --command-config: " + failure.text(e));
+            throw new SettingsException("In --command-config: " + invalidSettings.explain(e));
         }
     }
 
-    private ConnectionFailure failure(Map<String, Object> settings, String permission) throws ClusterException {
+    /**
+     * Rejects invalid settings and a port with another protocol.
+     *
+     * @return the object that explains later failures of a client with these settings
+     */
+    private ConnectionFailure checkBeforeConnecting(Map<String, Object> settings, String permission) throws ClusterException {
         AdminClientConfig effective = validated(settings);
-        String bootstrap = String.join(",", effective.getList(BOOTSTRAP));
-        String protocol = effective.getString("security.protocol");
-        Optional<String> wrongProtocol =
-                failure(bootstrap, protocol, permission).wrongProtocol();
+        ClientDescription client = new ClientDescription(String.join(",", effective.getList(BOOTSTRAP)),
+                effective.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG), this::settingName, permission);
+        requireKafkaProtocol(client);
+        Probes probes = Probes.of(new ListenerProbe(DIAGNOSIS_TIMEOUT))
+                .withMetadata(new MetadataProbe(settings, System::nanoTime)::brokers)
+                .withKerberos(KerberosCredentials.of(effective.originals()).orElse(null));
+        return new ConnectionFailure(client, probes);
+    }
+
+    private static void requireKafkaProtocol(ClientDescription client) throws ClusterException {
+        Probes quickProbes = Probes.of(new ListenerProbe(PROBE_TIMEOUT));
+        Optional<String> wrongProtocol = new ConnectionFailure(client, quickProbes).probeForWrongProtocol();
         if (wrongProtocol.isPresent()) {
             throw new ClusterException(wrongProtocol.get(), null);
         }
-        ConnectionFailure failure = new ConnectionFailure(
-                bootstrap, protocol, this::settingName, permission, new ListenerProbe(DIAGNOSIS_TIMEOUT));
-        failure.addMetadataProbe(new MetadataProbe(settings, System::nanoTime)::brokers);
-        KerberosCredentials.of(effective.originals())
-                .ifPresent(credentials -> failure.addKerberos(credentials::probe, credentials.keytab()));
-        return failure;
-    }
-
-    private ConnectionFailure failure(String bootstrap, String protocol, String permission) {
-        return new ConnectionFailure(
-                bootstrap, protocol, this::settingName, permission, new ListenerProbe(PROBE_TIMEOUT));
     }
 
     private String settingName(String key) {
@@ -225,7 +240,7 @@ public final class ClusterOptions {
 
     /** Returns the exception for a failure that may be temporary. Every other failure is thrown as an invalid setting. */
     private static ClusterException notCreated(KafkaException e, ConnectionFailure failure) {
-        String text = failure.text(e);
+        String text = failure.probeAndExplain(e);
         if (failure.isRetriable(e)) {
             return new ClusterException(text, e);
         }

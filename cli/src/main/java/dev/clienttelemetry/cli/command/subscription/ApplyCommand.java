@@ -69,7 +69,7 @@ public final class ApplyCommand implements Callable<Integer> {
         boolean blocked;
         boolean withheld;
         int applied = 0;
-        try (ClusterSubscriptions present = cluster.open()) {
+        try (ClusterSubscriptions present = cluster.openToApply()) {
             report = Comparison.of(wanted, present.read(), prune, review);
             blocked = review.strict() && !report.warnings().isEmpty();
             // Deletions are withheld together with the other changes, or a rename would lose its subscription.

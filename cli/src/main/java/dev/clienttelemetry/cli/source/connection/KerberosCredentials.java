@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.source.connection;
 
+import dev.clienttelemetry.core.connection.KerberosProbe;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import java.io.File;
 import java.security.PrivilegedActionException;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * Uses the Kerberos settings of Kafka's clients directly. A client reads its ticket only once, and treats most Kerberos
  * failures as temporary, so that it reports only a timeout. Thread-safe.
  */
-public final class KerberosCredentials {
+public final class KerberosCredentials implements KerberosProbe {
     private static final String GSSAPI = SaslConfigs.GSSAPI_MECHANISM;
 
     private final AppConfigurationEntry entry;
@@ -51,7 +52,7 @@ public final class KerberosCredentials {
         try {
             AdminClientConfig config = new AdminClientConfig(settings);
             return JaasContext.loadClientContext(config.values()).configurationEntries().stream()
-                    .filter(entry -> entry.getLoginModuleName().endsWith(ConnectionFailure.KERBEROS_MODULE))
+                    .filter(entry -> entry.getLoginModuleName().endsWith(LOGIN_MODULE))
                     .findFirst()
                     .map(entry ->
                             new KerberosCredentials(entry, config.getString(SaslConfigs.SASL_KERBEROS_SERVICE_NAME)));
@@ -70,7 +71,7 @@ public final class KerberosCredentials {
                 && (mechanism == null || mechanism.toString().trim().equals(GSSAPI));
     }
 
-    /** Returns the keytab that the settings name, or null if they use none or the default one. */
+    @Override
     public @Nullable File keytab() {
         boolean used = Boolean.parseBoolean(String.valueOf(entry.getOptions().get("useKeyTab")));
         return used && entry.getOptions().get("keyTab") instanceof String path
@@ -95,12 +96,7 @@ public final class KerberosCredentials {
         }
     }
 
-    /**
-     * Logs in and requests a ticket for the brokers' service on a host, as a new client would. It may block for the
-     * timeouts in {@code krb5.conf}.
-     *
-     * @return the failure, or nothing if the KDC has issued the ticket
-     */
+    @Override
     public Optional<Exception> probe(String host) {
         try {
             Subject.doAs(logIn(entry.getOptions()), (PrivilegedExceptionAction<byte[]>) () -> {

@@ -1,0 +1,127 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.connection;
+
+import dev.clienttelemetry.core.connection.ListenerProbe.Found;
+import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
+import dev.clienttelemetry.core.message.ExceptionText;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.Secrets;
+import dev.clienttelemetry.core.message.TokenFailure;
+import java.io.File;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.security.auth.login.LoginException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.jspecify.annotations.Nullable;
+
+/** Explains why Kafka rejects a client's settings, in one line without secrets. It does no I/O. Thread-safe. */
+public final class InvalidSettings {
+    private static final String TOKEN_ENDPOINT = "sasl.oauthbearer.token.endpoint.url";
+    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+    private static final String ALLOWED_FILES = "org.apache.kafka.sasl.oauthbearer.allowed.files";
+    private static final Pattern MISSING_CLASS = Pattern.compile("No LoginModule found|Class \\S+ could not be found");
+
+    private final UnaryOperator<String> settingName;
+
+    /**
+     * Creates an instance for one client.
+     *
+     * @param settingName maps a client setting to the key that the operator configures
+     */
+    public InvalidSettings(UnaryOperator<String> settingName) {
+        this.settingName = settingName;
+    }
+
+    /**
+     * Returns the error message for an invalid address.
+     *
+     * @param address an address without a valid port
+     */
+    public String invalidAddress(String address) {
+        return "Invalid address " + Quoted.text(Secrets.hidden(address)) + " in " + settingName.apply("bootstrap.servers")
+                + ": it needs a port from 1 to 65535. Write host:port, for example broker1:9092.";
+    }
+
+    /** Returns what Kafka has rejected, with the remedy if one is known. */
+    public String explain(Throwable failure) {
+        return rejectedCredentials(failure).orElseGet(() -> withMissingSetting(ExceptionText.text(failure)));
+    }
+
+    /** Explains an OAuth setting or a PEM key that Kafka has rejected, or returns nothing for any other failure. */
+    Optional<String> rejectedCredentials(Throwable failure) {
+        return oauthSetting(failure).map(reason -> FailedLogins.NO_TOKEN + reason).or(() -> pemKey(failure));
+    }
+
+    /**
+     * Explains a URL or a file that Kafka rejects before the login. Kafka's own message would be truncated before its
+     * remedy, and quotes a malformed URL, in which secrets cannot be recognized.
+     */
+    private Optional<String> oauthSetting(Throwable failure) {
+        String messages = Causes.of(failure)
+                .map(Throwable::getMessage)
+                .collect(Collectors.joining(" "));
+        if (messages.contains(ALLOWED_URLS)) {
+            return Optional.of("Kafka does not allow the URL in " + settingName.apply(TOKEN_ENDPOINT)
+                    + ". Add the whole URL to the system property " + ALLOWED_URLS + ", and restart.");
+        }
+        if (messages.contains(ALLOWED_FILES)) {
+            return Optional.of("Kafka does not allow a file in " + settingName.apply("sasl.oauthbearer.*")
+                    + ". Add its path to the system property " + ALLOWED_FILES + ", and restart.");
+        }
+        if (messages.contains(TOKEN_ENDPOINT) && messages.contains("that is malformed")) {
+            return Optional.of("the URL in " + settingName.apply(TOKEN_ENDPOINT)
+                    + " is malformed. Write a URL such as https://login.example.com/token.");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> pemKey(Throwable failure) {
+        return Causes.of(failure)
+                .filter(InvalidConfigurationException.class::isInstance)
+                .filter(cause -> String.valueOf(cause.getMessage()).startsWith("Invalid PEM keystore"))
+                .findFirst()
+                .map(cause -> ExceptionText.text(cause) + ". Check that the key in " + settingName.apply("ssl.keystore.key")
+                        + " or "
+                        + settingName.apply("ssl.keystore.location")
+                        + " is in PKCS#8 format. If it is not, run 'openssl pkcs8 -topk8 -nocrypt -in FILE -out NEW_FILE',"
+                        + " replace only the key with the content of NEW_FILE, and remove any "
+                        + settingName.apply("ssl.key.password") + ".");
+    }
+
+    /** Adds the remedy to those of Kafka's messages that describe only the consequence of a missing key or jar. */
+    private String withMissingSetting(String text) {
+        if (text.contains("No serviceName defined")) {
+            return text + ". Kafka's default mechanism is Kerberos. Set " + settingName.apply("sasl.mechanism")
+                    + " to the listener's mechanism, such as PLAIN or SCRAM-SHA-512, or for Kerberos set "
+                    + settingName.apply("sasl.kerberos.service.name") + ".";
+        }
+        if (text.contains("'KafkaClient' entry")) {
+            return text + ". Kafka's Java client ignores librdkafka's sasl.username and sasl.password. Set "
+                    + settingName.apply("sasl.jaas.config") + "; for PLAIN, it is"
+                    + " org.apache.kafka.common.security.plain.PlainLoginModule required username=\"USER\""
+                    + " password=\"PASSWORD\"; and for SCRAM, replace plain.Plain with scram.Scram.";
+        }
+        return MISSING_CLASS.matcher(text).find()
+                ? text + ". Check the name of the class, and add its jar to the environment variable CLASSPATH."
+                : text;
+    }
+}
