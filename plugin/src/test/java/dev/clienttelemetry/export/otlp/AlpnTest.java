@@ -70,7 +70,8 @@ class AlpnTest extends OtlpTransportFixture {
 
     @Test
     void aClosedConnectionWithTheRightProtocolDoesNotNameAlpn() throws IOException {
-        RawServer.Conversation closing = socket -> socket.getInputStream().read();
+        // This is more than HTTP/2's preface and settings, so the client has finished connecting.
+        RawServer.Conversation closing = socket -> socket.getInputStream().readNBytes(100);
 
         assertThat(sendThrough(OtlpProtocol.GRPC, closing, "h2").detail()).contains("broke").doesNotContain("ALPN");
         assertThat(sendThrough(OtlpProtocol.HTTP_PROTOBUF, closing).detail()).contains("broke").doesNotContain("ALPN");
