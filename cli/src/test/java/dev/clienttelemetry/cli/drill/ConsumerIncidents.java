@@ -90,7 +90,7 @@ final class ConsumerIncidents {
 
     /** On a slow machine, the doctor needs longer to sample the commits that these faults must follow. */
     private static boolean isFaultDue(Clients c) {
-        return c.seconds() >= FAULT_SECOND && c.drill().hasBaseline(c.name());
+        return c.seconds() >= FAULT_SECOND && c.drill().isActivityKnown(c.name());
     }
 
     private static void poison(Clients c, String... settings) throws Exception {

@@ -143,8 +143,8 @@ final class Drill implements AutoCloseable {
         }
     }
 
-    /** Returns whether the doctor has seen a group make progress often enough to judge it by its baseline. */
-    boolean hasBaseline(String group) {
+    /** Returns whether the doctor has seen a group make progress as often as {@code Activity.isKnown} requires. */
+    boolean isActivityKnown(String group) {
         return sampledCommits.getOrDefault(group, Set.of()).size() > Limits.MIN_ADVANCES;
     }
 

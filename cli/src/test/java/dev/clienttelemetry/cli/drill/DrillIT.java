@@ -97,7 +97,6 @@ class DrillIT {
                         .failFast(() -> assertThat(drill.failures()).isEmpty())
                         .untilAsserted(() -> {
                             Snapshot snapshot = reader.nextSample();
-                            noteCommits(drill, snapshot);
                             Diagnosis diagnosis = loop.examine(snapshot);
                             assertThat(diagnosis.errors()).isEmpty();
                             score.add(snapshot.timeMs(), diagnosis.findings());
@@ -283,9 +282,6 @@ class DrillIT {
             while (!findings.isDone()) {
                 for (Observation observation : source.poll(Duration.ofSeconds(1))) {
                     Recordings.add(recording, Replay.trimmed(observation));
-                    if (observation instanceof ClusterSample sample) {
-                        noteCommits(drill, sample);
-                    }
                 }
             }
             return findings.get();
@@ -294,25 +290,20 @@ class DrillIT {
         }
     }
 
-    private static void noteCommits(Drill drill, ClusterSample sample) {
-        for (GroupSample group : sample.groups()) {
-            group.committed().forEach((partition, offset) -> drill.sampled(group.id(), partition, offset));
-        }
-    }
-
-    private static void noteCommits(Drill drill, Snapshot snapshot) {
-        snapshot.groups().forEach((id, group) -> group.partitions().stream()
-                .filter(each -> !each.committed().isEmpty())
-                .forEach(each ->
-                        drill.sampled(id, each.id(), (long) each.committed().latest())));
-    }
-
+    /** Opens a source that also tells the drill which commits were sampled, because some faults wait for them. */
     private static Source open(Drill drill) {
-        return ClusterSource.open(
+        Source cluster = ClusterSource.open(
                 Map.of("bootstrap.servers", drill.operatorAddress()),
                 "client-telemetry",
                 FleetSettings.DEFAULT_WINDOW,
                 Duration.ofSeconds(5));
+        return new TappedSource(cluster, sample -> noteCommits(drill, sample));
+    }
+
+    private static void noteCommits(Drill drill, ClusterSample sample) {
+        for (GroupSample group : sample.groups()) {
+            group.committed().forEach((partition, offset) -> drill.sampled(group.id(), partition, offset));
+        }
     }
 
     private static List<Finding> runDoctor(Drill drill, String sampling) throws IOException {
