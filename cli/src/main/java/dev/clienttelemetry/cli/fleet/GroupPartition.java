@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param lagSeconds the time lag, which is the estimated age of the oldest uncommitted record. It is 0 for a lag of 1,
  *     which may be a transaction marker, and NaN if the offsets are not current
  * @param current whether the group and the partition were read when they were last due
+ * @param hidden whether the partition is known only from earlier samples, because an ACL may be hiding its committed
+ *     offset and no member is assigned its topic
  * @param retired whether a deployment has dropped this topic, or the group has consumed only other topics for a long
- *     time. A retired topic is left out of all totals
+ *     time, which is five minutes if the partition is hidden. A retired topic is left out of all totals
  */
 public record GroupPartition(
         Partition log,
@@ -32,6 +34,7 @@ public record GroupPartition(
         Series lag,
         double lagSeconds,
         boolean current,
+        boolean hidden,
         boolean retired) {
     /** Kafka's default of {@code max.poll.records}. */
     private static final int POLL_RECORDS = 500;

@@ -40,6 +40,7 @@ final class GroupHistory {
     private static final long MIN_OUTAGE_MS = 15_000;
     private static final long INACTIVE_AFTER_MS = 3_600_000;
     private static final long RETIRED_AFTER_MS = 86_400_000;
+    private static final long HIDDEN_RETIRED_AFTER_MS = 300_000;
     private static final Downsampling LATEST_ONLY = new Downsampling(0, 1, 1);
     /**
      * A cluster may have thousands of groups that were never seen active. After this time, they keep only a coarse
@@ -57,6 +58,8 @@ final class GroupHistory {
     private final TrustedPrincipals trustedPrincipals = new TrustedPrincipals();
     /** When a topic last had an owner or a new commit; absent if no sample has shown either. */
     private final Map<String, Long> topicActiveMs = new HashMap<>();
+    /** Since when each partition has been {@linkplain GroupPartition#hidden hidden}. */
+    private final Map<TopicPartition, Long> hiddenSinceMs = new HashMap<>();
 
     private final Set<String> retiredTopics = new HashSet<>();
     private Set<TopicPartition> unknownPartitions = Set.of();
@@ -163,6 +166,7 @@ final class GroupHistory {
             }
         }
         offsets.keySet().removeIf(each -> !partitions.contains(each) && !hiddenTopics.contains(each.topic()));
+        updateHidden(partitions);
         partitions.addAll(offsets.keySet());
         Downsampling kept = activeMs <= firstMs && timeMs - firstMs > COARSE_AFTER_MS
                 ? new Downsampling(downsampling.windowMs(), downsampling.windowMs() / 2, 2)
@@ -268,6 +272,14 @@ final class GroupHistory {
                                         .append(before.lag(), lastMs, Math.max(0, lag))
                                         .compact(times),
                         true));
+    }
+
+    /** Notes the partitions whose offsets are kept although the group's latest sample does not show them. */
+    private void updateHidden(Set<TopicPartition> shown) {
+        Set<TopicPartition> hidden = new HashSet<>(offsets.keySet());
+        hidden.removeAll(shown);
+        hiddenSinceMs.keySet().retainAll(hidden);
+        hidden.forEach(partition -> hiddenSinceMs.putIfAbsent(partition, lastMs));
     }
 
     /** A topic stays retired until it is consumed again, so that a rebalance does not bring its lag back. */
@@ -416,7 +428,19 @@ final class GroupHistory {
                 each.lag(),
                 Double.isNaN(lag) ? lag : lag <= 1 ? 0 : each.log().ageSeconds(position),
                 each.current(),
-                dropped || retiredTopics.contains(topic));
+                hiddenSinceMs.containsKey(each.log().id()),
+                dropped
+                        || retiredTopics.contains(topic)
+                        || hasContinuedWithout(each.log().id()));
+    }
+
+    /**
+     * Returns whether the group has been active for long enough without a hidden partition to retire it. A topic that
+     * is deleted together with its ACL looks hidden forever.
+     */
+    private boolean hasContinuedWithout(TopicPartition partition) {
+        Long sinceMs = hiddenSinceMs.get(partition);
+        return sinceMs != null && activeMs - sinceMs >= HIDDEN_RETIRED_AFTER_MS;
     }
 
     boolean isVerified(String instanceId) {
@@ -434,7 +458,7 @@ final class GroupHistory {
     long bytes(SharedTimes times) {
         return 1024
                 + trustedPrincipals.bytes()
-                + 96L * (unknownPartitions.size() + topicActiveMs.size())
+                + 96L * (unknownPartitions.size() + topicActiveMs.size() + hiddenSinceMs.size())
                 + ClientStrings.bytes(id)
                 + Stream.concat(members.values().stream(), former.values().stream())
                         .mapToLong(SeenMember::bytes)

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.export;
 
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
 import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -91,6 +93,22 @@ class VerdictMetricsTest {
         story.runUntil(ofSeconds(300));
 
         assertThat(values("group.committed.offsets_per_second", "topic")).containsOnly(entry("orders", 10.0));
+    }
+
+    @Test
+    void groupsHaveTheirSeriesAgainFiveMinutesAfterATopicWasDeletedWithItsAcl() {
+        story.hidden("legacy", second -> second >= 900);
+        story.group("subscribing", steady())
+                .commits("legacy", 0, steady())
+                .members(second ->
+                        List.of(second < 900 ? member("old") : member("new").assigned("orders", 0)));
+        story.group("assigning", steady()).commits("legacy", 0, steady()).withoutMembers();
+
+        story.runUntil(ofSeconds(1200));
+
+        for (String name : List.of("lag.records", "lag.seconds", "stall.seconds", "committed.offsets_per_second")) {
+            assertThat(values("group." + name, "group_id")).as(name).containsOnlyKeys("subscribing", "assigning");
+        }
     }
 
     private Map<String, Double> retired() {

@@ -147,6 +147,10 @@ final class ObservedConsumers {
                 new ArrayList<>(),
                 group.unknownPartitions());
         for (GroupPartition offsets : group.partitions()) {
+            if (offsets.retired() && offsets.hidden()) {
+                // The topic may have been deleted. Its memory is kept, so that a stall pages again if it returns.
+                continue;
+            }
             Member owner = offsets.owner();
             Map<TopicPartition, Position> positions =
                     owner == null ? unassigned : byInstance.getOrDefault(owner.instanceId(), Map.of());
