@@ -24,12 +24,16 @@ import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
+import dev.clienttelemetry.cli.source.ClientCounter;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.admin.ClusterSampler;
 import dev.clienttelemetry.cli.source.connection.ClusterClock;
 import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.live.ClusterSource;
+import dev.clienttelemetry.cli.source.topic.TopicFollower;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.web.Viewer;
 import dev.clienttelemetry.core.client.Software;
@@ -46,6 +50,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,6 +63,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -65,6 +73,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -111,6 +120,8 @@ class LiveIT {
             "nogroups", acl -> acl.pattern().resourceType() != ResourceType.GROUP,
             "notransactions", acl -> acl.pattern().resourceType() != ResourceType.TRANSACTIONAL_ID,
             "noconfigs", acl -> acl.entry().operation() != AclOperation.DESCRIBE_CONFIGS,
+            "lateguest", acl -> false,
+            "latedescriber", acl -> acl.entry().operation() == AclOperation.DESCRIBE,
             "guest", acl -> false);
     private static final String HOSTILE_ID = "\u001b[2J\u001b]0;gone\u0007\u009b31m\r\n\u202e" + "x".repeat(32_000);
     private static final Deque<AutoCloseable> RESOURCES = new ArrayDeque<>();
@@ -712,6 +723,60 @@ class LiveIT {
                         .contains("needs " + permission);
             }
         }
+    }
+
+    /** Without any ACL, the Admin client is denied. With DESCRIBE, only the consumer's fetch is. */
+    @ParameterizedTest
+    @ValueSource(strings = {"lateguest", "latedescriber"})
+    @Tag("extended")
+    void aDeniedFollowerRarelyAuthenticatesAndStillNoticesAGrant(String user) throws Exception {
+        Map<String, String> counted = new HashMap<>(settings(user));
+        counted.put("metric.reporters", ClientCounter.class.getName());
+        AtomicLong nowMs = new AtomicLong(System.currentTimeMillis());
+        InstantSource time = () -> Instant.ofEpochMilli(nowMs.get());
+        ClusterClock clock = new ClusterClock(time.withZone(ZoneOffset.UTC));
+        try (TopicFollower follower = new TopicFollower(
+                        new Connection(counted, Throwable::toString), TELEMETRY, FleetSettings.DEFAULT_WINDOW, clock);
+                Admin admin = broker.admin();
+                Admin ofUser = Admin.create(new HashMap<String, Object>(settings(user)))) {
+            assertDeniedForAMinute(follower, nowMs);
+            int clients = ClientCounter.created();
+
+            assertDeniedForAMinute(follower, nowMs);
+
+            // Each of two attempts creates an Admin client, and at most one consumer.
+            assertThat(ClientCounter.created() - clients).isBetween(1, 4);
+
+            admin.createAcls(documentedAcls(user)).all().get();
+            await().atMost(BrokerWithPlugin.ARRIVAL).ignoreExceptions().until(() -> mayReadTelemetry(ofUser));
+            nowMs.addAndGet(40_000);
+
+            await().pollInSameThread().atMost(BrokerWithPlugin.ARRIVAL).until(() -> follower.poll().stream()
+                    .anyMatch(TopicRecord.class::isInstance));
+        }
+    }
+
+    /** Polls every two seconds by the follower's clock, as {@link ClusterSource} does after a failure. */
+    private static void assertDeniedForAMinute(TopicFollower follower, AtomicLong nowMs) {
+        for (int second = 0; second < 60; second += 2) {
+            await().pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .atMost(BrokerWithPlugin.ARRIVAL)
+                    .until(() -> follower.poll().get(0) instanceof TopicStatus status
+                            && status.failure() != null
+                            && status.failure().kind() == CoverageGap.Kind.DENIED);
+            nowMs.addAndGet(2_000);
+        }
+    }
+
+    private static boolean mayReadTelemetry(Admin admin) throws Exception {
+        DescribeTopicsOptions options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
+        return admin.describeTopics(List.of(TELEMETRY), options)
+                .allTopicNames()
+                .get()
+                .get(TELEMETRY)
+                .authorizedOperations()
+                .contains(AclOperation.READ);
     }
 
     @Test

@@ -67,6 +67,7 @@ public final class TopicFollower implements AutoCloseable {
     private final ClusterClock clock;
     private final TicketCache ticketCache;
     private final ClockSteps steps = new ClockSteps();
+    private final DenialBackOff backOff = new DenialBackOff();
 
     private @Nullable Admin admin;
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
@@ -92,7 +93,7 @@ public final class TopicFollower implements AutoCloseable {
         this.ticketCache = new TicketCache(connection);
     }
 
-    /** Returns the next records, followed by a status. */
+    /** Returns the next records, followed by a status. After a denial, repeats that status until a retry is due. */
     public List<Observation> poll() {
         if (steps.stepTo(clock.millis()) != 0) {
             // The model discards the pushes with timestamps from before the step, so the whole window is replayed.
@@ -100,6 +101,9 @@ public final class TopicFollower implements AutoCloseable {
             clock.measureAgain();
             upToDateMs = 0;
             pluginCheckedMs = 0;
+        }
+        if (consumer == null && backOff.isWaiting(clock.millis())) {
+            return List.of(new TopicStatus(clock.millis(), 0, 0, denial()));
         }
         try {
             if (consumer == null || (remaining == 0 && clock.millis() - checkedMs >= CHECK_PERIOD_MS)) {
@@ -114,6 +118,9 @@ public final class TopicFollower implements AutoCloseable {
                 closeConsumer();
             } else {
                 close();
+            }
+            if (e instanceof AuthorizationException) {
+                backOff.denied(clock.millis());
             }
             CoverageGap failure = explain(e);
             return List.of(new TopicStatus(clock.millis(), 0, 0, failure));
@@ -274,9 +281,7 @@ public final class TopicFollower implements AutoCloseable {
 
     private CoverageGap explain(RuntimeException failure) {
         if (failure instanceof AuthorizationException) {
-            return new CoverageGap(
-                    CoverageGap.Kind.DENIED,
-                    "Cannot read pushes: the principal needs READ on the topic " + Quoted.text(topic) + ".");
+            return denial();
         }
         if (PartialResults.isUnsupported(failure)) {
             return CoverageGap.unsupported(CoverageGap.Kind.UNSUPPORTED, "the telemetry topic", failure);
@@ -294,6 +299,12 @@ public final class TopicFollower implements AutoCloseable {
         return new CoverageGap(
                 CoverageGap.Kind.UNAVAILABLE,
                 "Cannot read pushes: " + connection.explanation().apply(failure));
+    }
+
+    private CoverageGap denial() {
+        return new CoverageGap(
+                CoverageGap.Kind.DENIED,
+                "Cannot read pushes: the principal needs READ on the topic " + Quoted.text(topic) + ".");
     }
 
     /** Kafka wraps the errors of its codecs, and the follower uses no other native code. */

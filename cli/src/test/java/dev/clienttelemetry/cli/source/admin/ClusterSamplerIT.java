@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.cli.command.inspection.RunningConsole;
+import dev.clienttelemetry.cli.source.ClientCounter;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
@@ -54,7 +55,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
-import org.apache.kafka.common.metrics.JmxReporter;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -302,17 +302,6 @@ class ClusterSamplerIT {
         }
     }
 
-    /** Counts the Kafka clients, each of which creates its own reporter. */
-    public static final class ClientCounter extends JmxReporter {
-        private static final AtomicInteger CLIENTS = new AtomicInteger();
-
-        @Override
-        public void configure(Map<String, ?> configs) {
-            CLIENTS.incrementAndGet();
-            super.configure(configs);
-        }
-    }
-
     @Test
     void theFollowerWaitsForAMissingTopicWithoutReconnecting() throws Exception {
         Connection counted = new Connection(
@@ -324,14 +313,14 @@ class ClusterSamplerIT {
                 Throwable::toString);
         try (TopicFollower follower = new TopicFollower(counted, "client-telemetry", Duration.ofMinutes(10), clock)) {
             follower.poll();
-            int clients = ClientCounter.CLIENTS.get();
+            int clients = ClientCounter.created();
 
             for (int i = 0; i < 5; i++) {
                 follower.poll();
             }
 
             // One more client checks for the plugin, once a minute.
-            assertThat(ClientCounter.CLIENTS.get() - clients).isLessThanOrEqualTo(1);
+            assertThat(ClientCounter.created() - clients).isLessThanOrEqualTo(1);
 
             admin.createTopics(List.of(new NewTopic("client-telemetry", 1, (short) 1)))
                     .all()
