@@ -153,6 +153,18 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
+    void aGlobInASelectorIsLogged() throws Exception {
+        write("subscriptions:\n- name: a\n  metrics: [org.apache.kafka.]\n  match: {client_id: orders-*}\n");
+        try (CapturedWarnings captured = new CapturedWarnings();
+                ActiveSubscriptions present = read()) {
+            assertThat(present.get().byName()).containsOnlyKeys("a");
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.contains("write 'orders-.*'"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
     void aHarmfulSubscriptionIsLoggedOnce() throws Exception {
         String lag = "metrics: [org.apache.kafka.consumer.fetch.manager.records.lag]";
         write("subscriptions:\n- name: lag\n  " + lag + "\n");

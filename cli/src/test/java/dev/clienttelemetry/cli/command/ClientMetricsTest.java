@@ -488,6 +488,22 @@ class ClientMetricsTest {
     }
 
     @Test
+    void aGlobInASelectorFailsStrictValidation() throws Exception {
+        Run run = run("validate", "--strict", write(SOUND.replace("billing-.*", "billing-*")));
+
+        assertThat(run.exitCode).isEqualTo(1);
+        assertThat(run.out).contains("ERROR Subscription billing: the client_id 'billing-*'", "write 'billing-.*'");
+    }
+
+    @Test
+    void matchWarnsAboutAGlobInAnApplicationRule() {
+        Run run = run("match", "--client-id", "orders-17", "--application-rules", "client_id=orders-* => shop");
+
+        assertThat(run.exitCode).isZero();
+        assertThat(run.err).contains("WARNING --application-rules", "write 'orders-.*'");
+    }
+
+    @Test
     void matchShowsTheApplicationAndItsRule() {
         assertThat(run("match", "--client-id", "rdkafka", "--group-id", "email-sender").out)
                 .isEqualTo("Application: email-sender (rule: group)\n");

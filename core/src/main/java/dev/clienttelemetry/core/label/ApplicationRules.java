@@ -6,6 +6,7 @@ package dev.clienttelemetry.core.label;
 
 import dev.clienttelemetry.core.subscription.MatchBudget;
 import dev.clienttelemetry.core.subscription.MatchSelector;
+import dev.clienttelemetry.core.subscription.MistakenGlob;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -117,6 +118,15 @@ public final class ApplicationRules {
             }
         }
         return new BuiltInRules().match(inputs.get(0), inputs.get(1), inputs.get(2), streams);
+    }
+
+    /** Returns the expressions in the operator's rules that were probably meant as globs. */
+    public List<MistakenGlob> mistakenGlobs() {
+        return rules.stream()
+                .flatMap(rule -> rule.conditions.stream())
+                .flatMap(condition -> MistakenGlob.find(condition.pattern.pattern()).stream())
+                .distinct()
+                .toList();
     }
 
     private static Rule parseRule(String rule) {

@@ -111,6 +111,7 @@ public final class SubscriptionReview {
 
     private void review(Subscription subscription) {
         patterns(subscription);
+        globs(subscription);
         instanceIds(subscription);
         interval(subscription);
         metrics(subscription);
@@ -142,6 +143,17 @@ public final class SubscriptionReview {
                                 + selector.attribute().key(),
                         "Use fewer of them, and begin the expression with literal text.");
             }
+        }
+    }
+
+    private void globs(Subscription subscription) {
+        for (MatchSelector selector : subscription.match()) {
+            MistakenGlob.find(selector.regex())
+                    .ifPresent(glob -> warn(
+                            subscription,
+                            Kind.GLOB,
+                            "the " + selector.attribute().key() + " " + glob.reason(),
+                            glob.remedy()));
         }
     }
 

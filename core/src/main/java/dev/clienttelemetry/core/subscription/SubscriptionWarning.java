@@ -42,6 +42,8 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         NO_METRICS,
         /** A client can make the broker's match of a pattern very slow. */
         OPEN_PATTERN,
+        /** A selector is written as a glob, but is matched as a regular expression. */
+        GLOB,
         /** A client instance id is written in hexadecimal, so it never matches. */
         HEXADECIMAL_ID
     }

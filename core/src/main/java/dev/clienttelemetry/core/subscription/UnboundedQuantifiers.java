@@ -17,7 +17,7 @@ final class UnboundedQuantifiers {
     private static final Pattern CHARACTER_CLASS =
             Pattern.compile("\\[\\^?]?(?:\\\\.|[^\\]\\[\\\\]|\\[(?:\\\\.|[^\\]\\\\])*])*]");
     /** Quoted text, an escape or a character class. */
-    private static final Pattern CHARACTERS = Pattern.compile("\\\\Q.*?(?:\\\\E|$)|\\\\.|" + CHARACTER_CLASS);
+    static final Pattern CHARACTERS = Pattern.compile("\\\\Q.*?(?:\\\\E|$)|\\\\.|" + CHARACTER_CLASS);
 
     private static final Pattern POSSESSIVE = Pattern.compile("(?:[*+?]|\\{\\d+})\\+");
     private static final Pattern INNERMOST_GROUP = Pattern.compile("\\([^()]*\\)");

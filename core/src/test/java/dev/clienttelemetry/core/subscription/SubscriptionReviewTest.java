@@ -43,6 +43,47 @@ class SubscriptionReviewTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "orders-*, orders-.*, orders-17",
+        "orders*, orders.*, orders-17",
+        "a-*-b_*, a-.*-b_.*, a-1-b_2",
+        "(orders|billing)-*, (orders|billing)-.*, billing-1",
+        "[ab]\\d-*|c.*, [ab]\\d-.*|c.*, a1-x",
+        "shop\\.*, shop\\..*, shop.orders"
+    })
+    void aGlobIsReportedWithAnExpressionThatMatches(String glob, String regex, String clientId) {
+        assertThat(reviewClientId(glob))
+                .singleElement()
+                .asString()
+                .contains("client_id '" + glob + "'", "write '" + regex + "'");
+        assertThat(reviewClientId(regex)).isEmpty();
+        assertThat(clientId).doesNotMatch(glob).matches(regex);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a-[a-z]*",
+                "a[-]*",
+                "a-\\d*",
+                "a(-b)*",
+                "a\\*",
+                "[a*]",
+                "\\Qa*\\E",
+                "\\p{L}*",
+                "\\pL*",
+                "a\\\\.*",
+                "a-?"
+            })
+    void aRegularExpressionIsNotMistakenForAGlob(String regex) {
+        assertThat(reviewClientId(regex)).isEmpty();
+    }
+
+    private static List<SubscriptionWarning> reviewClientId(String regex) {
+        return review(Map.of("metrics", "org.apache.kafka.producer.", "match", JAVA + ",client_id=" + regex));
+    }
+
     @Test
     void aCorrectSetHasNoWarnings() {
         assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "interval.ms", "30000", "match", JAVA)))

@@ -142,7 +142,10 @@ public final class MatchCommand implements Callable<Integer> {
 
     private ApplicationRules.Match application() {
         try {
-            return ApplicationRules.parse(applicationRules).match(clientId, groupId, principal);
+            ApplicationRules rules = ApplicationRules.parse(applicationRules);
+            PrintWriter err = spec.commandLine().getErr();
+            rules.mistakenGlobs().forEach(glob -> err.println("WARNING --application-rules: " + glob.message()));
+            return rules.match(clientId, groupId, principal);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--application-rules: " + e.getMessage());
         }
