@@ -184,7 +184,7 @@ class DegradedClusterIT {
     @Test
     @Order(2)
     void excludedGroupsAndTopicsAreNeitherShownNorMissed() throws Exception {
-        JsonNode top = top("--exclude-groups", "near*,week", "--exclude-topics", "far");
+        JsonNode top = top("--exclude-groups", "week, near*", "--exclude-topics", "far");
 
         assertThat(top.findValuesAsText("application")).containsExactly("days");
         assertThat(top.path("not_checked")).isEmpty();

@@ -11,13 +11,16 @@ import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.Wildcard;
 import dev.clienttelemetry.cli.source.live.ClusterSource;
 import dev.clienttelemetry.cli.terminal.Screen;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
+import java.io.PrintWriter;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +41,7 @@ final class FleetOptions {
     static final String PERMISSIONS =
             "Needs READ on the telemetry topic, DESCRIBE on groups, topics and transactional ids, and DESCRIBE_CONFIGS on topics.";
 
+    private static final String COMMA = "\\s*,\\s*";
     private static final long PROGRESS_PERIOD_NANOS = 250_000_000;
     /**
      * A period so long that a command which needs only one sample takes no further samples while it replays the topic.
@@ -61,38 +65,66 @@ final class FleetOptions {
     @Option(
             names = "--include-groups",
             paramLabel = "PATTERN",
-            split = ",",
+            split = COMMA,
+            splitSynopsisLabel = ",",
             description = "Monitor only these groups; * matches any text.")
     private List<String> includedGroups = new ArrayList<>();
 
     @Option(
             names = "--exclude-groups",
             paramLabel = "PATTERN",
-            split = ",",
+            split = COMMA,
+            splitSynopsisLabel = ",",
             description = "Ignore these groups and their clients.")
     private List<String> excludedGroups = new ArrayList<>();
 
-    @Option(names = "--include-topics", paramLabel = "PATTERN", split = ",", description = "Monitor only these topics.")
+    @Option(
+            names = "--include-topics",
+            paramLabel = "PATTERN",
+            split = COMMA,
+            splitSynopsisLabel = ",",
+            description = "Monitor only these topics.")
     private List<String> includedTopics = new ArrayList<>();
 
     @Option(
             names = "--exclude-topics",
             paramLabel = "PATTERN",
-            split = ",",
+            split = COMMA,
+            splitSynopsisLabel = ",",
             description = "Ignore these topics, and groups that consume only these topics.")
     private List<String> excludedTopics = new ArrayList<>();
 
     private long progressNanos;
 
     FleetReader open(FleetSettings settings, Duration samplePeriod) throws ClusterException {
-        Selection selection = new Selection(
-                new Selection.Patterns(includedGroups, excludedGroups),
-                new Selection.Patterns(includedTopics, excludedTopics));
+        Selection selection = selection();
         Clock clock = Clock.systemUTC();
         return new FleetReader(
                 ClusterSource.open(cluster.connection(), topic, settings.window(), samplePeriod, selection, clock),
                 settings.withTopic(topic),
                 clock);
+    }
+
+    /** Returns the selected groups and topics, and prints a warning for each pattern that is probably a mistake. */
+    Selection selection() {
+        reviewPatterns("--include-groups", includedGroups);
+        reviewPatterns("--exclude-groups", excludedGroups);
+        reviewPatterns("--include-topics", includedTopics);
+        reviewPatterns("--exclude-topics", excludedTopics);
+        return new Selection(
+                new Selection.Patterns(includedGroups, excludedGroups),
+                new Selection.Patterns(includedTopics, excludedTopics));
+    }
+
+    private void reviewPatterns(String option, List<String> patterns) {
+        PrintWriter err = spec.commandLine().getErr();
+        for (String pattern : patterns) {
+            if (Wildcard.hasUnsupportedSyntax(pattern)) {
+                err.println("WARNING " + option + ": every character of '" + Quoted.text(pattern)
+                        + "' except * is matched literally. Instead of a regular expression or quotes, use * for any"
+                        + " text and commas between patterns, as in orders,tmp-*");
+            }
+        }
     }
 
     /** Returns the cluster's subscriptions, or none if they cannot be read, which needs an optional permission. */

@@ -10,21 +10,61 @@ import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.core.subscription.ClusterException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 class FleetOptionsTest {
     private static final long T = 1_800_000_000_000L;
 
+    private final StringWriter err = new StringWriter();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--include-groups", "--exclude-groups", "--include-topics", "--exclude-topics"})
+    void spacesAroundCommasAreIgnored(String option) {
+        assertThat(select(option, "orders, tmp-* , my group, "))
+                .isEqualTo(select(option, "orders,tmp-*,my group"))
+                .isNotEqualTo(Selection.ALL);
+        assertThat(err.toString()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--include-groups, tmp-.*",
+        "--exclude-groups, .*-tmp",
+        "--include-topics, ^tmp",
+        "--exclude-topics, tmp.+",
+        "--include-groups, a|b",
+        "--include-groups, tmp-[0-9]",
+        "--include-topics, shop\\..*",
+        "--include-groups, \"tmp-*\""
+    })
+    void unsupportedSyntaxCausesOneWarning(String option, String pattern) {
+        select(option, "orders," + pattern);
+
+        assertThat(err.toString()).hasLineCount(1).contains("WARNING " + option, "'" + pattern + "'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shop.*", "shop.*.*", "*.dlq", "*", "_*", "$Default"})
+    void aGlobCausesNoWarning(String pattern) {
+        select("--include-topics", pattern, "--include-groups", pattern);
+
+        assertThat(err.toString()).isEmpty();
+    }
+
     @Test
     void thePrintedGrantNamesTheTopicOfTheOption() throws ClusterException {
-        FleetOptions options = new FleetOptions();
-        new CommandLine(CommandSpec.create())
-                .addMixin("fleet", options)
-                .parseArgs("--bootstrap-server", "localhost:1", "--topic", "_pushes");
+        FleetOptions options = parse("--bootstrap-server", "localhost:1", "--topic", "_pushes");
 
         try (FleetReader reader =
                 options.open(FleetSettings.of(FleetSettings.DEFAULT_WINDOW), FleetOptions.ONE_SAMPLE)) {
@@ -37,5 +77,21 @@ class FleetOptionsTest {
                     .contains("kafka-acls.sh")
                     .endsWith(" --topic _pushes");
         }
+    }
+
+    private Selection select(String... arguments) {
+        return parse(arguments).selection();
+    }
+
+    private FleetOptions parse(String... arguments) {
+        FleetCommand command = new FleetCommand();
+        new CommandLine(command).setErr(new PrintWriter(err, true)).parseArgs(arguments);
+        return command.options;
+    }
+
+    @Command
+    private static final class FleetCommand {
+        @Mixin
+        private FleetOptions options;
     }
 }
