@@ -5,6 +5,7 @@
 package dev.clienttelemetry.application;
 
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.name.MetricPrefixes;
 import java.util.List;
 import java.util.Set;
 
@@ -13,7 +14,7 @@ import java.util.Set;
  *
  * @param labels the labels that identify an application, together with the principal; empty to disable application
  *     metrics
- * @param metrics prefixes of the metrics to aggregate, {@link #DEFAULT_METRICS} or {@link #ALL_METRICS}
+ * @param metrics {@linkplain MetricPrefixes prefixes} of the metrics to aggregate, or {@link #DEFAULT_METRICS}
  * @param attributes the attributes of resources and points that series keep
  * @param histograms prefixes of the gauges that get a histogram
  * @param intervalMs the export interval in milliseconds
@@ -32,9 +33,6 @@ public record ApplicationSettings(
 
     /** Selects the metrics that the shipped dashboards and alerts need. */
     public static final String DEFAULT_METRICS = "default";
-
-    /** Selects all metrics. */
-    public static final String ALL_METRICS = "*";
 
     /** Returns whether application metrics are enabled. */
     public boolean isEnabled() {

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.application;
 
+import dev.clienttelemetry.core.name.MetricPrefixes;
 import dev.clienttelemetry.core.otlp.MetricKind;
 import dev.clienttelemetry.core.otlp.PushedMetric;
 import java.io.IOException;
@@ -45,8 +46,10 @@ final class MetricSelection {
     MetricSelection(ApplicationSettings settings) {
         List<String> metrics = new ArrayList<>(settings.metrics());
         this.defaults = metrics.remove(ApplicationSettings.DEFAULT_METRICS);
-        this.prefixes = metrics.stream().map(MetricSelection::normalizePrefix).toList();
-        this.histograms = settings.histograms().stream()
+        this.prefixes = MetricPrefixes.parse(metrics).stream()
+                .map(MetricSelection::normalizePrefix)
+                .toList();
+        this.histograms = MetricPrefixes.parse(settings.histograms()).stream()
                 .map(MetricSelection::normalizePrefix)
                 .toList();
     }
@@ -113,9 +116,6 @@ final class MetricSelection {
     }
 
     private static String normalizePrefix(String prefix) {
-        if (prefix.equals(ApplicationSettings.ALL_METRICS)) {
-            return "";
-        }
         return ApplicationMetric.normalize(prefix) + (prefix.matches(".*[._-]") ? "." : "");
     }
 

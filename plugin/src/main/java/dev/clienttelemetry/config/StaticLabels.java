@@ -53,20 +53,6 @@ final class StaticLabels {
             "user_hash",
             "vmrange");
 
-    /** The standard attributes of clients. A static label would replace them, and thereby merge their series. */
-    private static final List<String> CLIENT_ATTRIBUTES = List.of(
-            "client_rack",
-            "group_id",
-            "group_instance_id",
-            "group_member_id",
-            "member_id",
-            "node_id",
-            "partition",
-            "task_id",
-            "thread_id",
-            "topic",
-            "transactional_id");
-
     private StaticLabels() {}
 
     /**
@@ -79,7 +65,8 @@ final class StaticLabels {
         Map<String, String> inUse = new HashMap<>();
         applicationAttributes.forEach(
                 key -> inUse.put(Spelling.normalized(key), "a key of " + Keys.APPLICATIONS_ATTRIBUTES));
-        CLIENT_ATTRIBUTES.forEach(key -> inUse.put(key, "an attribute that clients push"));
+        // A static label would replace a standard attribute, and thereby merge its series.
+        StandardAttributes.KEYS.forEach(key -> inUse.put(key, "an attribute that clients push"));
         Stream.concat(ReservedKeys.NAMES.stream(), OWN_ATTRIBUTES.stream())
                 .forEach(key -> inUse.put(key, "a label that the plugin or the backend adds"));
 

@@ -8,6 +8,7 @@ import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.name.IncludedMetrics;
+import dev.clienttelemetry.core.name.MetricPrefixes;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -72,10 +73,10 @@ final class Validators {
     }
 
     static Validator includedPrefixes() {
-        Predicate<String> valid = prefix -> prefix.equals(IncludedMetrics.WILDCARD)
-                || !(prefix.isEmpty()
-                        || prefix.contains(IncludedMetrics.WILDCARD)
-                        || IncludedMetrics.isReserved(prefix));
+        Predicate<String> valid = entry -> {
+            String prefix = MetricPrefixes.parse(entry);
+            return !entry.isEmpty() && !prefix.contains(MetricPrefixes.WILDCARD) && !IncludedMetrics.isReserved(prefix);
+        };
         return that(
                 "* or one or more literal prefixes that are not reserved",
                 value -> !strings(value).isEmpty() && strings(value).stream().allMatch(valid));

@@ -25,7 +25,8 @@ class ClientTelemetryConfigTest {
     private static final String JMX = "org.apache.kafka.common.metrics.JmxReporter";
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "my.*", "my.,,other.", "kafka.", "org.apache.kafka.,Client-Metrics-"})
+    @ValueSource(
+            strings = {"", "my.*.total", "**", "kafka.*", "my.,,other.", "kafka.", "org.apache.kafka.,Client-Metrics-"})
     void includedPrefixesMustBeAbleToMatch(String prefixes) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(Keys.METRICS_INCLUDE, prefixes)))
                 .hasMessageContaining("literal prefixes that are not reserved");

@@ -16,9 +16,6 @@ public final class IncludedMetrics {
     /** The prefix of all standard metrics, and of those that an application registers with a Java client. */
     public static final String KAFKA_PREFIX = "org.apache.kafka.";
 
-    /** Selects all names that are not reserved. */
-    public static final String WILDCARD = "*";
-
     /** The reserved prefixes, formatted for a message. */
     public static final String RESERVED_PREFIXES = "client_metrics., client_telemetry. and kafka.";
 
@@ -26,14 +23,14 @@ public final class IncludedMetrics {
     public static final IncludedMetrics DEFAULT = new IncludedMetrics(List.of(KAFKA_PREFIX));
 
     /** All metrics whose names are not reserved. */
-    public static final IncludedMetrics ALL = new IncludedMetrics(List.of(WILDCARD));
+    public static final IncludedMetrics ALL = new IncludedMetrics(List.of(MetricPrefixes.WILDCARD));
 
     private final List<String> prefixes;
     private final byte[][] encoded;
 
-    /** Includes the names that begin with one of the prefixes, or all names if the list contains {@code *}. */
-    public IncludedMetrics(List<String> prefixes) {
-        this.prefixes = prefixes.contains(WILDCARD) ? List.of("") : List.copyOf(prefixes);
+    /** Includes the names that begin with one of the entries, which have the syntax of {@link MetricPrefixes}. */
+    public IncludedMetrics(List<String> entries) {
+        this.prefixes = MetricPrefixes.parse(entries);
         this.encoded = this.prefixes.stream()
                 .map(prefix -> prefix.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new);
@@ -63,6 +60,13 @@ public final class IncludedMetrics {
             }
         }
         return false;
+    }
+
+    /** Returns whether other literal prefixes cover every included prefix, apart from a final dot. */
+    public boolean areAllCoveredBy(List<String> others) {
+        return prefixes.stream()
+                .map(prefix -> prefix.isEmpty() || prefix.endsWith(".") ? prefix : prefix + ".")
+                .allMatch(prefix -> others.stream().anyMatch(prefix::startsWith));
     }
 
     /** Returns whether at least some of the names that begin with a prefix are included. */

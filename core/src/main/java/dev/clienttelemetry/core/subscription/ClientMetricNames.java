@@ -110,8 +110,13 @@ public final class ClientMetricNames {
     }
 
     /** Returns whether any client has a metric that matches the prefix. */
-    boolean has(String prefix) {
+    public boolean has(String prefix) {
         return names.keySet().stream().anyMatch(type -> has(type, prefix));
+    }
+
+    /** Returns whether any client has a metric with exactly this name. */
+    public boolean hasWholeName(String name) {
+        return names.values().stream().anyMatch(ofType -> ofType.contains(name));
     }
 
     /**

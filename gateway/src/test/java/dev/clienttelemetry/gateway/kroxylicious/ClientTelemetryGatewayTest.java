@@ -166,6 +166,23 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
+    void aMistakeInAFilterIsLoggedOnce() {
+        Map<Object, Object> exporterConfig = new HashMap<>((Map<?, ?>) values.get("exporterConfig"));
+        exporterConfig.put("client.telemetry.attributes.exclude", List.of("group.id", "client.id"));
+        values.put("exporterConfig", exporterConfig);
+
+        try (CapturedWarnings captured = new CapturedWarnings()) {
+            factory.close(initialize());
+
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.contains("client.telemetry.attributes.exclude"))
+                    .singleElement()
+                    .asString()
+                    .contains("'client.id'", "is a label");
+        }
+    }
+
+    @Test
     void allMetersAreRegisteredUntilClose() {
         ClientTelemetryGateway.Running running = initialize();
 
