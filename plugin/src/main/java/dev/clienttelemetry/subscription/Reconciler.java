@@ -4,50 +4,23 @@
  */
 package dev.clienttelemetry.subscription;
 
-import java.util.function.Consumer;
-import static java.util.Objects.requireNonNull;
-
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.clienttelemetry.connection.ClientCreationException;
-import dev.clienttelemetry.connection.ClientSettings;
-import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.connection.KafkaClients;
-import dev.clienttelemetry.connection.PluginClient;
-import dev.clienttelemetry.core.connection.ConnectionFailure;
-import dev.clienttelemetry.core.connection.ListenerProbe;
-import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.Secrets;
-import dev.clienttelemetry.core.message.StateLog;
 import dev.clienttelemetry.core.name.IncludedMetrics;
-import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
-import dev.clienttelemetry.core.subscription.InvalidSourceException;
-import dev.clienttelemetry.core.subscription.RejectedChanges;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import dev.clienttelemetry.core.subscription.SubscriptionReview;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import dev.clienttelemetry.core.subscription.SubscriptionWarning;
-import dev.clienttelemetry.metrics.Counter;
-import dev.clienttelemetry.metrics.Instrument;
-import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,13 +63,19 @@ final class Reconciler {
      *
      * @param failures receives the warning of a comparison that needs the operator's attention
      */
-    Reconciler(String path, boolean prune, IncludedMetrics included, MigrationCheck migration, SynchronizerMetrics metrics, Consumer<String> failures) {
-this.path = path;
-this.prune = prune;
-this.included = included;
-this.migration = migration;
-this.metrics = metrics;
-this.failures = failures;
+    Reconciler(
+            String path,
+            boolean prune,
+            IncludedMetrics included,
+            MigrationCheck migration,
+            SynchronizerMetrics metrics,
+            Consumer<String> failures) {
+        this.path = path;
+        this.prune = prune;
+        this.included = included;
+        this.migration = migration;
+        this.metrics = metrics;
+        this.failures = failures;
     }
 
     /** Sets what is known only once the broker starts; see {@link SubscriptionSynchronizer#start}. */
@@ -163,19 +142,20 @@ this.failures = failures;
 
     /** Withholds what could harm a migration from ZooKeeper. Deletions repair a controller that a subscription has stopped. */
     private Allowed allowed(List<SubscriptionChange> changes, int presentCount) {
-        List<SubscriptionChange> deletions = changes.stream().filter(SubscriptionChange::isDeletion).toList();
+        List<SubscriptionChange> deletions =
+                changes.stream().filter(SubscriptionChange::isDeletion).toList();
         boolean writes = changes.size() > deletions.size();
         boolean someRemain = presentCount > deletions.size();
         try {
             if ((writes || someRemain) && migration.isMigrating()) {
-                return new Allowed(deletions, someRemain ? SynchronizerMessages.HARMS_MIGRATION : SynchronizerMessages.AWAITS_MIGRATION);
+                return new Allowed(
+                        deletions,
+                        someRemain ? SynchronizerMessages.HARMS_MIGRATION : SynchronizerMessages.AWAITS_MIGRATION);
             }
         } catch (IOException e) {
             if (writes) {
                 // The deletions wait too, or a healthy cluster would lose a subscription that was only renamed.
-                return new Allowed(
-                        List.of(),
-                        SynchronizerMessages.migrationUnknown(path, e.getMessage()));
+                return new Allowed(List.of(), SynchronizerMessages.migrationUnknown(path, e.getMessage()));
             }
         }
         return new Allowed(changes, null);
@@ -187,8 +167,7 @@ this.failures = failures;
         }
         String clusterId = cluster.clusterId();
         if (!ownClusterId.equals(clusterId)) {
-            throw new ClusterException(
-                    SynchronizerMessages.otherCluster(clusterId, ownClusterId), null);
+            throw new ClusterException(SynchronizerMessages.otherCluster(clusterId, ownClusterId), null);
         }
     }
 
@@ -198,7 +177,7 @@ this.failures = failures;
      */
     private void leaveTo(String actingId, List<SubscriptionChange> changes) {
         if (!changes.isEmpty() && changes.equals(awaited)) {
-failures.accept(SynchronizerMessages.notAppliedBy(actingId, path, changes));
+            failures.accept(SynchronizerMessages.notAppliedBy(actingId, path, changes));
         }
         awaited = changes;
     }
@@ -250,5 +229,4 @@ failures.accept(SynchronizerMessages.notAppliedBy(actingId, path, changes));
         }
         warnings = found;
     }
-
 }

@@ -4,49 +4,11 @@
  */
 package dev.clienttelemetry.subscription;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.clienttelemetry.connection.ClientCreationException;
-import dev.clienttelemetry.connection.ClientSettings;
-import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.connection.KafkaClients;
-import dev.clienttelemetry.connection.PluginClient;
-import dev.clienttelemetry.core.connection.ConnectionFailure;
-import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.Secrets;
 import dev.clienttelemetry.core.message.StateLog;
-import dev.clienttelemetry.core.name.IncludedMetrics;
-import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
-import dev.clienttelemetry.core.subscription.ClusterException;
-import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
-import dev.clienttelemetry.core.subscription.RejectedChanges;
-import dev.clienttelemetry.core.subscription.SubscriptionChange;
-import dev.clienttelemetry.core.subscription.SubscriptionReview;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
-import dev.clienttelemetry.core.subscription.SubscriptionWarning;
-import dev.clienttelemetry.metrics.Counter;
-import dev.clienttelemetry.metrics.Instrument;
-import dev.clienttelemetry.metrics.TelemetryMetrics;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.StringJoiner;
-import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,7 +67,8 @@ final class SuppliedSubscriptions implements AutoCloseable {
     }
 
     /** Returns the last valid subscriptions, or null if the source has never been valid. */
-    @Nullable SubscriptionSet lastValid() {
+    @Nullable
+    SubscriptionSet lastValid() {
         return lastValid;
     }
 

@@ -4,52 +4,15 @@
  */
 package dev.clienttelemetry.subscription;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.clienttelemetry.connection.ClientCreationException;
-import dev.clienttelemetry.connection.ClientSettings;
-import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.connection.KafkaClients;
 import dev.clienttelemetry.connection.PluginClient;
-import dev.clienttelemetry.core.connection.ConnectionFailure;
-import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.Secrets;
-import dev.clienttelemetry.core.message.StateLog;
-import dev.clienttelemetry.core.name.IncludedMetrics;
-import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
-import dev.clienttelemetry.core.subscription.ClusterException;
-import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
-import dev.clienttelemetry.core.subscription.InvalidSourceException;
 import dev.clienttelemetry.core.subscription.RejectedChanges;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
-import dev.clienttelemetry.core.subscription.SubscriptionReview;
-import dev.clienttelemetry.core.subscription.SubscriptionSet;
-import dev.clienttelemetry.core.subscription.SubscriptionWarning;
-import dev.clienttelemetry.metrics.Counter;
-import dev.clienttelemetry.metrics.Instrument;
-import dev.clienttelemetry.metrics.TelemetryMetrics;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.StringJoiner;
-import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Formats the synchronizer's warnings, and its other log lines that give advice or list changes. */
 final class SynchronizerMessages {
@@ -70,7 +33,8 @@ final class SynchronizerMessages {
     private SynchronizerMessages() {}
 
     static String sourceFailed(boolean hasBeenValid, @Nullable String reason) {
-        return (hasBeenValid ? "The last valid subscriptions stay active: " : "No subscriptions are applied: ") + reason;
+        return (hasBeenValid ? "The last valid subscriptions stay active: " : "No subscriptions are applied: ")
+                + reason;
     }
 
     static String cannotCompare(String path, @Nullable String reason) {
@@ -101,19 +65,20 @@ final class SynchronizerMessages {
 
     /** Says that the responsible broker has not made the changes, and what to do about each kind of change. */
     static String notAppliedBy(String actingId, String path, List<SubscriptionChange> changes) {
-        List<SubscriptionChange> deletions = changes.stream().filter(SubscriptionChange::isDeletion).toList();
-            String warning = "The cluster's subscriptions differ from " + path + ": " + names(changes)
-                    + ". Only the live broker with the lowest id applies subscriptions, and broker " + actingId
-                    + " has not done so.";
-            if (changes.size() > deletions.size()) {
-                warning += " During a migration from ZooKeeper, this is expected and needs no action. Otherwise, give"
-                        + " every broker the plugin with the same settings and subscriptions, and check the log of"
-                        + " broker " + actingId + ".";
-            }
-            if (!deletions.isEmpty()) {
-                warning += " To delete " + names(deletions) + ", update that broker's source too. If its source is"
-                        + " already up to date, or it lacks the plugin, run " + DELETE_COMMAND;
-            }
+        List<SubscriptionChange> deletions =
+                changes.stream().filter(SubscriptionChange::isDeletion).toList();
+        String warning = "The cluster's subscriptions differ from " + path + ": " + names(changes)
+                + ". Only the live broker with the lowest id applies subscriptions, and broker " + actingId
+                + " has not done so.";
+        if (changes.size() > deletions.size()) {
+            warning += " During a migration from ZooKeeper, this is expected and needs no action. Otherwise, give"
+                    + " every broker the plugin with the same settings and subscriptions, and check the log of"
+                    + " broker " + actingId + ".";
+        }
+        if (!deletions.isEmpty()) {
+            warning += " To delete " + names(deletions) + ", update that broker's source too. If its source is"
+                    + " already up to date, or it lacks the plugin, run " + DELETE_COMMAND;
+        }
         return warning;
     }
 
@@ -146,5 +111,4 @@ final class SynchronizerMessages {
         }
         return text.toString();
     }
-
 }
