@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>Parameters ({@code config.providers.<provider>.param.*}), all optional:
  *
  * <ul>
- *   <li>{@code allowed.paths}: as in Kafka's FileConfigProvider: comma-separated absolute paths that exist. For a path
+ *   <li>{@code allowed.paths}: comma-separated absolute paths, which are resolved for each read. For a path
  *       outside of them, {@code get} returns empty data and logs a warning.
  *   <li>{@code ttl.ms}: the TTL of the data in milliseconds, at least 1; without it the data has none.
  *   <li>{@code poll.ms}: how often the plugin reads the files to find changes, at least 100, by default {@value
@@ -43,8 +43,9 @@ import org.slf4j.LoggerFactory;
  * name any file, and read the resulting error. The exceptions and log lines of {@code get} therefore give only the path
  * that the caller has passed and a line number, and only a valid subscription file yields values.
  *
- * <p>The broker creates, configures and closes an instance each time it builds a config, so {@code configure} reads no
- * file. Thread-safe after {@code configure}.
+ * <p>The broker creates, configures and closes an instance at startup and for every change of a dynamic setting, and
+ * both fail if {@code configure} throws. That method therefore never accesses the file system. Thread-safe after
+ * {@code configure}.
  */
 public final class ClientMetricsConfigProvider implements ConfigProvider {
     /** The default of {@code poll.ms}. */

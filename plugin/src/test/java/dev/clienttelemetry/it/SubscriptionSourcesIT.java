@@ -21,14 +21,18 @@ import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
@@ -98,16 +102,25 @@ class SubscriptionSourcesIT {
         }
     }
 
-    /** The pushes of the other producer show that enough intervals have passed. */
+    /**
+     * The file arrives as with git-sync, behind a link that is missing when the broker starts and moves with each change.
+     * The pushes of the other producer show that enough intervals have passed.
+     */
     @Test
     void aClientStopsPushingAfterItsSubscriptionHasLeftTheFile() throws Exception {
         String sent = "org.apache.kafka.producer.topic.record.send.total";
         String subscription = "  - {name: %1$s, metrics: [" + sent + "], interval: 1s, match: {client_id: %1$s}}\n";
         String remaining = "subscriptions:\n" + subscription.formatted("kept");
-        Path file = Files.writeString(dir.resolve("s.yaml"), remaining + subscription.formatted("removed"));
-        try (BrokerWithPlugin broker = builder(KafkaDistribution.DEFAULT_VERSION, OURS, file)
+        Path link = dir.resolve("current");
+        try (BrokerWithPlugin broker = builder(KafkaDistribution.DEFAULT_VERSION, OURS, link.resolve("s.yaml"))
                 .property("config.providers.telemetry.param.poll.ms", "500")
+                .property("config.providers.telemetry.param.allowed.paths", link.toString())
                 .start()) {
+            await().atMost(SOON)
+                    .until(() -> broker.node().log().contains("No subscriptions are applied: The path " + link));
+            assertThatADynamicRetentionTakesEffect(broker);
+
+            publish(link, remaining + subscription.formatted("removed"));
             await().atMost(SOON).until(() -> isSubscribed(broker, "kept") && isSubscribed(broker, "removed"));
             try (KafkaProducer<String, String> kept = broker.producer("kept");
                     KafkaProducer<String, String> removed = broker.producer("removed")) {
@@ -115,7 +128,7 @@ class SubscriptionSourcesIT {
                 Uuid removedId = removed.clientInstanceId(SOON);
                 broker.awaitPoint(removedId, sent);
 
-                Files.writeString(file, remaining);
+                publish(link, remaining);
 
                 await().atMost(SOON).until(() -> !isSubscribed(broker, "removed"));
                 removed.send(new ProducerRecord<>("after", "x")).get();
@@ -128,6 +141,36 @@ class SubscriptionSourcesIT {
                         .extracting(point -> point.attributes().get("topic"))
                         .containsOnly("before");
             }
+        }
+    }
+
+    /** Writes the file to a new directory, and moves the link there. */
+    private void publish(Path link, String yaml) throws IOException {
+        Path checkout = Files.createTempDirectory(dir, "checkout");
+        Files.writeString(checkout.resolve("s.yaml"), yaml);
+        Files.move(Files.createSymbolicLink(dir.resolve("next"), checkout), link, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Kafka configures every declared provider when it validates a dynamic setting, and again when it applies it. */
+    private static void assertThatADynamicRetentionTakesEffect(BrokerWithPlugin broker) throws Exception {
+        String month = Long.toString(Duration.ofDays(30).toMillis());
+        AlterConfigOp raise = new AlterConfigOp(new ConfigEntry("log.retention.ms", month), AlterConfigOp.OpType.SET);
+        ConfigResource allBrokers = new ConfigResource(ConfigResource.Type.BROKER, "");
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "retained");
+        try (Admin admin = broker.admin()) {
+            admin.createTopics(List.of(new NewTopic(topic.name(), 1, (short) 1)))
+                    .all()
+                    .get();
+
+            admin.incrementalAlterConfigs(Map.of(allBrokers, List.of(raise)))
+                    .all()
+                    .get();
+
+            await().atMost(SOON).ignoreException(ExecutionException.class).untilAsserted(() -> {
+                Config effective =
+                        admin.describeConfigs(List.of(topic)).all().get().get(topic);
+                assertThat(effective.get("retention.ms").value()).isEqualTo(month);
+            });
         }
     }
 

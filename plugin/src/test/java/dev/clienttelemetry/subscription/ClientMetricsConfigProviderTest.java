@@ -176,7 +176,6 @@ class ClientMetricsConfigProviderTest {
                 inside.toString(),
                 "",
                 "relative",
-                "/no/such/path",
                 allowed + "/../forbidden");
         List<String> paths = List.of(
                 inside.toString(),
@@ -225,6 +224,39 @@ class ClientMetricsConfigProviderTest {
         assertThat(provider.get(allowed.toString()).data()).containsEntry("names", "a,b");
     }
 
+    @Test
+    void aMissingAllowedPathAllowsNothingUntilItExists() throws Exception {
+        Path late = dir.resolve("late");
+        Path outside = write("subscriptions: []\n");
+
+        provider.configure(Map.of("allowed.paths", dir.resolve("never") + "," + late));
+        assertThat(provider.get(late.toString()).data()).isEmpty();
+        assertThat(provider.get(outside.toString()).data()).isEmpty();
+
+        Files.copy(outside, Files.createDirectory(late).resolve("s.yaml"));
+        assertThat(provider.get(late.toString()).data()).containsOnlyKeys("names");
+    }
+
+    /** git-sync checks each commit out into a new directory, and then moves a link. */
+    @Test
+    void anAllowedLinkAllowsOnlyItsCurrentTarget() throws Exception {
+        Path first = Files.createDirectory(dir.resolve("first"));
+        Path second = Files.createDirectory(dir.resolve("second"));
+        Path oldFile = Files.writeString(first.resolve("s.yaml"), "subscriptions: [{name: a, metrics: [x]}]\n");
+        Files.writeString(second.resolve("s.yaml"), "subscriptions: [{name: b, metrics: [x]}]\n");
+        Path current = Files.createSymbolicLink(dir.resolve("current"), first);
+        provider.configure(Map.of("allowed.paths", current.toString()));
+        assertThat(provider.get(current.toString()).data()).containsEntry("names", "a");
+
+        Files.delete(current);
+        Files.createSymbolicLink(current, second);
+
+        assertThat(provider.get(current.toString()).data()).containsEntry("names", "b");
+        assertThat(provider.get(oldFile.toString()).data()).isEmpty();
+        Files.createSymbolicLink(second.resolve("out.yaml"), oldFile);
+        assertThatThrownBy(() -> provider.files(current.toString())).hasMessageContaining("leads out of allowed.paths");
+    }
+
     private static Object outcome(ConfigProvider provider, String path) {
         try {
             return provider.get(path).data().isEmpty() ? "nothing" : "data";
@@ -262,7 +294,7 @@ class ClientMetricsConfigProviderTest {
             narrow.configure(allowed);
             kafkas.configure(allowed);
             mount.publish(Map.of("s.yaml", "subscriptions: [{name: c, metrics: [x]}]"));
-            assertThat(narrow.get(file.toString()).data()).isEmpty();
+            assertThat(narrow.get(file.toString()).data()).containsEntry("names", "c");
             assertThat(kafkas.get(file.toString()).data()).as("Kafka's own").isEmpty();
         }
     }

@@ -5,7 +5,6 @@
 package dev.clienttelemetry.core.subscription;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,8 +12,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths that a provider may read. Kafka's own file providers interpret {@code allowed.paths} in the same way, but
- * the class that they use for it is internal and missing in 3.7.
+ * The paths that a provider may read. The setting has the syntax of Kafka's own file providers, but its paths are
+ * resolved for each read, so they may be missing for a while, or be symbolic links that move.
  */
 public final class AllowedPaths {
     public static final String CONFIG = "allowed.paths";
@@ -28,10 +27,10 @@ public final class AllowedPaths {
     }
 
     /**
-     * Reads the setting.
+     * Parses the setting without accessing the file system.
      *
      * @param value comma-separated paths; null or empty allows every path
-     * @throws ConfigException if a path is not absolute or does not exist
+     * @throws ConfigException if a path is not absolute
      */
     public static AllowedPaths of(@Nullable String value) {
         if (value == null || value.isEmpty()) {
@@ -41,22 +40,12 @@ public final class AllowedPaths {
         for (String text : value.split(",")) {
             Path path = Path.of(text).normalize();
             if (!path.isAbsolute()) {
-                throw invalid(value, "Path " + path + " is not absolute");
+                throw new ConfigException(
+                        "config.providers.<name>.param." + CONFIG, value, "Path " + path + " is not absolute");
             }
-            if (!Files.exists(path)) {
-                throw invalid(value, "Path " + path + " does not exist");
-            }
-            try {
-                allowed.add(path.toRealPath());
-            } catch (IOException e) {
-                throw invalid(value, "Path " + path + " cannot be resolved: " + e);
-            }
+            allowed.add(path);
         }
         return new AllowedPaths(List.copyOf(allowed));
-    }
-
-    private static ConfigException invalid(String value, String reason) {
-        return new ConfigException("config.providers.<name>.param." + CONFIG, value, reason);
     }
 
     /**
@@ -64,12 +53,12 @@ public final class AllowedPaths {
      * not exist is not allowed.
      */
     public boolean contain(Path path) {
-        if (allowed == null) {
-            return true;
-        }
+        return allowed == null || allowed.stream().anyMatch(root -> isWithin(path, root));
+    }
+
+    private static boolean isWithin(Path path, Path root) {
         try {
-            Path real = path.toRealPath();
-            return allowed.stream().anyMatch(real::startsWith);
+            return path.toRealPath().startsWith(root.toRealPath());
         } catch (IOException e) {
             return false;
         }
