@@ -6,6 +6,8 @@ package dev.clienttelemetry.gateway;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.Secrets;
+import dev.clienttelemetry.core.message.StateLog;
 import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.ClientAttribute;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
@@ -15,6 +17,7 @@ import dev.clienttelemetry.core.subscription.SubscriptionReview;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import dev.clienttelemetry.core.subscription.SubscriptionWarning;
 import dev.clienttelemetry.subscription.NamedConfigProvider;
+import dev.clienttelemetry.subscription.ReadWatchdog;
 import dev.clienttelemetry.subscription.SubscriptionSource;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
@@ -43,20 +47,24 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
     private final SubscriptionSource source;
     private final String path;
     private final IncludedMetrics included;
+    private final ReadWatchdog watchdog;
+    private final StateLog sourceLog;
     private volatile @Nullable SubscriptionSet active;
     private volatile boolean closed;
-
-    @GuardedBy("this")
-    private @Nullable String lastError;
 
     @GuardedBy("this")
     private List<SubscriptionWarning> warnings = List.of();
 
     private ActiveSubscriptions(
-            GatewaySettings.Subscriptions settings, IncludedMetrics included, ScheduledExecutorService scheduler) {
+            GatewaySettings.Subscriptions settings,
+            IncludedMetrics included,
+            ScheduledExecutorService scheduler,
+            LongSupplier nanoClock) {
         this.included = included;
         this.scheduler = scheduler;
         this.path = settings.path();
+        this.watchdog = new ReadWatchdog(path, nanoClock);
+        this.sourceLog = new StateLog(LOG, nanoClock);
         this.source = SubscriptionSource.of(
                 NamedConfigProvider.ofClass("subscriptions.provider", settings.provider(), settings.parameters()),
                 settings.path(),
@@ -68,12 +76,20 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
      *
      * @param included the metrics that the gateway exports, against which the subscriptions are reviewed
      * @param scheduler a single-threaded scheduler that rereads them
+     * @param timer a scheduler with another thread, which reports reads that hang until the caller shuts it down
+     * @param nanoClock a monotonic clock in nanoseconds
      * @throws ConfigException if the provider cannot be created or its data is invalid
      */
     static ActiveSubscriptions read(
-            GatewaySettings.Subscriptions settings, IncludedMetrics included, ScheduledExecutorService scheduler) {
-        ActiveSubscriptions subscriptions = new ActiveSubscriptions(settings, included, scheduler);
+            GatewaySettings.Subscriptions settings,
+            IncludedMetrics included,
+            ScheduledExecutorService scheduler,
+            ScheduledExecutorService timer,
+            LongSupplier nanoClock) {
+        ActiveSubscriptions subscriptions = new ActiveSubscriptions(settings, included, scheduler, nanoClock);
         try {
+            long periodMs = ReadWatchdog.CHECK_PERIOD.toMillis();
+            timer.scheduleWithFixedDelay(subscriptions::reportHangingRead, periodMs, periodMs, TimeUnit.MILLISECONDS);
             subscriptions.readFirst();
             subscriptions.scheduleNext();
             return subscriptions;
@@ -124,7 +140,7 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
     }
 
     private synchronized void readFirst() throws InvalidSourceException {
-        activate(source.readNow());
+        activate(watchdog.watch(source::readNow));
     }
 
     private synchronized void readAgain() {
@@ -132,23 +148,28 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
             return;
         }
         try {
-            source.read().ifPresent(this::activate);
-            if (lastError != null) {
-                lastError = null;
-                LOG.info("The subscriptions at {} are valid again", path);
-            }
+            watchdog.watch(source::read).ifPresent(this::activate);
         } catch (InvalidSourceException e) {
-            // Every read fails in the same way until the source is corrected, so log the error only once.
-            if (!Objects.equals(e.getMessage(), lastError)) {
-                lastError = e.getMessage();
-                LOG.warn("The last valid subscriptions stay active: {}", lastError);
-            }
-        } catch (RuntimeException e) {
-            LOG.error("Cannot read the subscriptions at {}. The last valid ones stay active", path, e);
+            failed(e.getMessage());
+        } catch (Throwable e) {
+            failed("Reading " + path + " failed: " + Secrets.hidden(e.toString()));
         }
     }
 
+    /** Must not be synchronized, because a read that hangs holds this object's lock. */
+    private void reportHangingRead() {
+        watchdog.check(this::failed);
+        sourceLog.tick();
+    }
+
+    private void failed(@Nullable String reason) {
+        String effect =
+                active == null ? "The gateway cannot start yet: " : "The last valid subscriptions stay active: ";
+        sourceLog.failed(effect + reason);
+    }
+
     private synchronized void activate(SubscriptionSet read) {
+        sourceLog.recovered("The subscriptions at " + path + " are valid again");
         // Keep the same object if the set is unchanged, because a new object makes every client fetch its subscription
         // again.
         if (read.equals(active)) {

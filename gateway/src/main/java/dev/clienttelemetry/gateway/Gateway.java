@@ -84,7 +84,8 @@ public final class Gateway implements AutoCloseable {
         Pipeline pipeline = null;
         try {
             ClientTelemetryConfig config = new ClientTelemetryConfig(settings.exporterConfig());
-            subscriptions = ActiveSubscriptions.read(settings.subscriptions(), config.includedMetrics(), scheduler);
+            subscriptions = ActiveSubscriptions.read(
+                    settings.subscriptions(), config.includedMetrics(), scheduler, deadlines, System::nanoTime);
             pipeline = Pipeline.create(config, false);
             pipeline.start(settings.brokerId(), settings.clusterId());
             logMissingFacts(settings);

@@ -11,28 +11,38 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import dev.clienttelemetry.subscription.ClientMetricsConfigProvider;
+import dev.clienttelemetry.testing.product.ScriptedProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ActiveSubscriptionsTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final ScriptedProvider.Script script = new ScriptedProvider.Script();
+    private final AtomicLong clockNanos = new AtomicLong();
 
     @TempDir
     Path directory;
@@ -40,6 +50,8 @@ class ActiveSubscriptionsTest {
     @AfterEach
     void stop() {
         scheduler.shutdownNow();
+        timer.shutdownNow();
+        script.close();
     }
 
     private void write(String text) throws Exception {
@@ -60,7 +72,9 @@ class ActiveSubscriptionsTest {
         return ActiveSubscriptions.read(
                 new GatewaySettings.Subscriptions(provider.getName(), Map.of("poll.ms", "100"), file().toString(), 100),
                 IncludedMetrics.DEFAULT,
-                scheduler);
+                scheduler,
+                timer,
+                clockNanos::get);
     }
 
     /**
@@ -203,7 +217,9 @@ class ActiveSubscriptionsTest {
         try (ActiveSubscriptions present = ActiveSubscriptions.read(
                 new GatewaySettings.Subscriptions(ProviderOfOneName.class.getName(), Map.of(), file().toString(), 100),
                 IncludedMetrics.DEFAULT,
-                scheduler)) {
+                scheduler,
+                timer,
+                clockNanos::get)) {
             write(ProviderOfOneName.OUT_OF_MEMORY);
             await().atMost(SOON).until(() -> Files.exists(directory.resolve(ProviderOfOneName.THROWN)));
 
@@ -243,11 +259,96 @@ class ActiveSubscriptionsTest {
                             new GatewaySettings.Subscriptions(
                                     ProviderOfOneName.class.getName(), Map.of(), file().toString(), 100),
                             IncludedMetrics.DEFAULT,
-                            scheduler))
+                            scheduler,
+                            timer,
+                            clockNanos::get))
                     .isNotNull();
 
             assertThat(ProviderOfOneName.CLOSED).hasValue(closed + 1);
         }
+    }
+
+    static List<Throwable> failuresOfAProvider() {
+        String message = "denied for password=s3cret";
+        return List.of(
+                new IOException(message),
+                new InterruptedException(message),
+                new Throwable(message),
+                new NoClassDefFoundError(message));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failuresOfAProvider")
+    void whateverAProviderThrowsIsLoggedOnceAndRetried(Throwable failure) {
+        try (ActiveSubscriptions present = readScript();
+                CapturedWarnings captured = new CapturedWarnings()) {
+            script.fail(failure);
+            int before = script.reads();
+            await().atMost(SOON).until(() -> script.reads() > before + 3);
+
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.contains(script.path()))
+                    .singleElement()
+                    .asString()
+                    .contains("stay active", "denied")
+                    .doesNotContain("s3cret");
+
+            script.supply("b");
+            await().atMost(SOON).until(() -> present.get().byName().containsKey("b"));
+        }
+    }
+
+    @Test
+    void aProviderThatSetsTheInterruptFlagStopsNeitherTheStartupNorTheReads() {
+        script.onRead(() -> Thread.currentThread().interrupt());
+        try (ActiveSubscriptions present = readScript()) {
+            assertThat(Thread.interrupted()).isFalse();
+            await().atMost(SOON).until(() -> script.reads() > 3);
+            assertThat(present.get().byName()).containsOnlyKeys("a");
+        }
+    }
+
+    @Test
+    void aReadThatHangsIsLogged() {
+        try (ActiveSubscriptions present = readScript()) {
+            script.hang();
+
+            awaitWarningOfHang("The last valid subscriptions stay active");
+
+            script.supply("b");
+            await().atMost(SOON).until(() -> present.get().byName().containsKey("b"));
+        }
+    }
+
+    @Test
+    void aReadThatHangsAtStartupIsLogged() throws Exception {
+        script.hang();
+        Future<ActiveSubscriptions> starting = scheduler.submit(this::readScript);
+
+        awaitWarningOfHang("The gateway cannot start yet");
+
+        script.supply("b");
+        try (ActiveSubscriptions present = starting.get()) {
+            assertThat(present.get().byName()).containsOnlyKeys("b");
+        }
+    }
+
+    private void awaitWarningOfHang(String effect) {
+        await().atMost(SOON).until(script::isHanging);
+        try (CapturedWarnings captured = new CapturedWarnings()) {
+            clockNanos.addAndGet(TimeUnit.SECONDS.toNanos(30));
+            await().atMost(SOON).untilAsserted(() -> assertThat(captured.lines())
+                    .anyMatch(line -> line.startsWith(effect + ": Reading " + script.path())));
+        }
+    }
+
+    private ActiveSubscriptions readScript() {
+        return ActiveSubscriptions.read(
+                new GatewaySettings.Subscriptions(ScriptedProvider.class.getName(), Map.of(), script.path(), 100),
+                IncludedMetrics.DEFAULT,
+                scheduler,
+                timer,
+                clockNanos::get);
     }
 
     /** Supplies one subscription whose name is read from the file, or throws if the file asks for that. */

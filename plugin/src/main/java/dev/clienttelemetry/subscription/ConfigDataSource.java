@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a ConfigProvider through {@code get()}. Works with every provider that supplies {@code names} and
- * {@code <name>.metrics}, {@code .interval.ms}, {@code .match}.
+ * Reads a ConfigProvider whose {@code get(path)} returns all keys: {@code names}, and {@code <name>.metrics},
+ * {@code .interval.ms} and {@code .match}. A provider that fails is not recreated, because repeated logins can lock an
+ * account.
  */
 final class ConfigDataSource implements SubscriptionSource {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionSource.class);
@@ -42,14 +43,7 @@ final class ConfigDataSource implements SubscriptionSource {
     @Override
     public SubscriptionSet readNow() throws InvalidSourceException {
         nextReadMs = refreshMs;
-        ConfigData data;
-        try {
-            data = provider.get(path);
-        } catch (ConfigException e) {
-            throw new InvalidSourceException(Secrets.hidden(String.valueOf(e.getMessage())));
-        } catch (RuntimeException e) {
-            throw new InvalidSourceException("The provider cannot read " + path + ": " + Secrets.hidden(e.toString()));
-        }
+        ConfigData data = callProvider();
         if (data.data().isEmpty()) {
             throw new InvalidSourceException("The provider supplies nothing for " + path
                     + ": the path is missing or not allowed, or the source has no key 'names'.");
@@ -62,6 +56,20 @@ final class ConfigDataSource implements SubscriptionSource {
             return SubscriptionData.parse(data.data());
         } catch (InvalidSourceException e) {
             throw new InvalidSourceException(path + ": " + e.getMessage());
+        }
+    }
+
+    private ConfigData callProvider() throws InvalidSourceException {
+        try {
+            return provider.get(path);
+        } catch (ConfigException e) {
+            throw new InvalidSourceException(Secrets.hidden(String.valueOf(e.getMessage())));
+        } catch (Throwable e) {
+            // Scala and Kotlin code can throw checked exceptions without declaring them.
+            throw new InvalidSourceException("The provider cannot read " + path + ": " + Secrets.hidden(e.toString()));
+        } finally {
+            // If the provider has set the interrupt flag, the caller's next blocking call would fail.
+            Thread.interrupted();
         }
     }
 

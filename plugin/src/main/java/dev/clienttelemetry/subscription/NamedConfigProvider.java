@@ -77,7 +77,7 @@ public final class NamedConfigProvider {
             return provider;
         } catch (ConfigException e) {
             throw new ConfigException(Secrets.hidden(String.valueOf(e.getMessage())));
-        } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
+        } catch (Exception | LinkageError e) {
             throw new ConfigException(classKey, className, "The provider cannot be created: " + ExceptionText.text(e));
         }
     }

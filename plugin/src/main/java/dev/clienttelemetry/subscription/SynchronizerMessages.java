@@ -6,6 +6,7 @@ package dev.clienttelemetry.subscription;
 
 import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.Secrets;
 import dev.clienttelemetry.core.subscription.RejectedChanges;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import java.util.List;
@@ -35,6 +36,10 @@ final class SynchronizerMessages {
     static String sourceFailed(boolean hasBeenValid, @Nullable String reason) {
         return (hasBeenValid ? "The last valid subscriptions stay active: " : "No subscriptions are applied: ")
                 + reason;
+    }
+
+    static String unexpected(Throwable failure) {
+        return "Applying subscriptions failed: " + Secrets.hidden(failure.toString());
     }
 
     static String cannotCompare(String path, @Nullable String reason) {

@@ -210,7 +210,8 @@ class LastingFailureTest {
         if (kind == PluginClient.ADMIN) {
             Path file = Files.writeString(directory.resolve("s.yaml"), "subscriptions: [{name: a, metrics: [x]}]\n");
             SubscriptionSynchronizer synchronizer = SubscriptionSynchronizer.create(
-                    new SynchronizerSettings(null, file.toString(), false, 100, IncludedMetrics.DEFAULT, broker));
+                    new SynchronizerSettings(null, file.toString(), false, 100, IncludedMetrics.DEFAULT, broker),
+                    System::nanoTime);
             plugin = synchronizer;
             synchronizer.start("1", null, new TelemetryMetrics(), () -> 0);
         } else {

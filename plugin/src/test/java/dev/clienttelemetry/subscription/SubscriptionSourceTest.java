@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
 import dev.clienttelemetry.core.subscription.SubscriptionData;
 import dev.clienttelemetry.testing.junit.CapturedLog;
+import dev.clienttelemetry.testing.product.ScriptedProvider;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -307,7 +309,7 @@ class SubscriptionSourceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {FailingConstructor.class, FailingClass.class, FailingConfigure.class})
+    @ValueSource(classes = {FailingConstructor.class, FailingClass.class, FailingConfigure.class, FailingLogin.class})
     void aProviderThatCannotBeCreatedOrConfiguredIsAConfigException(Class<?> provider) {
         assertThatThrownBy(() -> NamedConfigProvider.create("k", "telemetry", configs(provider)))
                 .isInstanceOf(ConfigException.class)
@@ -333,6 +335,19 @@ class SubscriptionSourceTest {
 
         private static String value() {
             throw new IllegalStateException(VALUE);
+        }
+    }
+
+    /** A provider that throws an undeclared checked exception from configure. */
+    public static class FailingLogin extends Failing {
+        /** Kafka calls this constructor. */
+        public FailingLogin() {
+            super();
+        }
+
+        @Override
+        public void configure(Map<String, ?> configs) {
+            ScriptedProvider.throwUndeclared(new IOException("no connection"));
         }
     }
 
