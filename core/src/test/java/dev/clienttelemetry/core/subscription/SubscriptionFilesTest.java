@@ -169,6 +169,20 @@ class SubscriptionFilesTest {
         assertThat(set.byName().get("c").metrics()).containsExactly("y");
     }
 
+    /** The guide states this limit, which is the default of the YAML library. */
+    @Test
+    void aFileMayHaveFiftyAliasesOfListsOrMaps() throws Exception {
+        StringBuilder yaml = new StringBuilder("subscriptions:\n- {name: a, metrics: &m [x], interval: &i 1m}\n");
+        for (int alias = 0; alias < 50; alias++) {
+            yaml.append("- {name: a").append(alias).append(", metrics: *m, interval: *i}\n");
+        }
+
+        assertThat(read(write("s.yaml", yaml.toString())).subscriptions()).hasSize(51);
+        assertThat(errors(write("s.yaml", yaml + "- {name: b, metrics: *m}\n")))
+                .singleElement()
+                .satisfies(e -> assertThat(e.found()).contains("aliases", "50"));
+    }
+
     @Test
     @Timeout(60)
     void handlesHostileFilesSafely() throws Exception {
