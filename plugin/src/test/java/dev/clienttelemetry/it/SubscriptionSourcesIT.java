@@ -4,14 +4,14 @@
  */
 package dev.clienttelemetry.it;
 
-import dev.clienttelemetry.core.connection.ClientDescription;
-import dev.clienttelemetry.core.connection.Probes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.connection.ClientDescription;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.connection.Probes;
 import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
@@ -278,7 +278,9 @@ class SubscriptionSourcesIT {
     private static Map<String, Map<String, String>> subscriptions(Admin admin) throws Exception {
         return new AdminClusterSubscriptions(
                         admin,
-                        new ConnectionFailure(new ClientDescription("b", "PLAINTEXT", key -> key, "all"), Probes.of(new ListenerProbe(Duration.ofSeconds(1)))))
+                        new ConnectionFailure(
+                                new ClientDescription("b", "PLAINTEXT", key -> key, "all"),
+                                Probes.of(new ListenerProbe(Duration.ofSeconds(1)))))
                 .read();
     }
 
