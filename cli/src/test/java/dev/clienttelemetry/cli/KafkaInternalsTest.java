@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.testing.KafkaReferences;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.apache.kafka.common.annotation.InterfaceAudience;
 import org.junit.jupiter.api.Test;
 

@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.connection;
 
-import dev.clienttelemetry.core.connection.InvalidSettings;
-import dev.clienttelemetry.core.connection.ClientDescription;
-import dev.clienttelemetry.core.connection.Probes;
 import dev.clienttelemetry.core.connection.BootstrapAddress;
+import dev.clienttelemetry.core.connection.ClientDescription;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
+import dev.clienttelemetry.core.connection.InvalidSettings;
 import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.connection.Probes;
 import dev.clienttelemetry.core.message.ExceptionText;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -262,7 +262,8 @@ public final class ClientSettings {
 
     /** A store that the operator names inherits nothing, because the broker's type and passwords need not fit it. */
     private boolean belongsToOwnStore(String key) {
-        return Stream.of(SslStore.KEY_STORE, SslStore.TRUST_STORE).anyMatch(store -> store.hasKey(key) && store.isNamedIn(own));
+        return Stream.of(SslStore.KEY_STORE, SslStore.TRUST_STORE)
+                .anyMatch(store -> store.hasKey(key) && store.isNamedIn(own));
     }
 
     private void putKerberosServiceName(Map<String, Object> settings, String listener) {

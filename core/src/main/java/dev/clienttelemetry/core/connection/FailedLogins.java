@@ -5,32 +5,16 @@
 package dev.clienttelemetry.core.connection;
 
 import dev.clienttelemetry.core.connection.ListenerProbe.Found;
-import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.Secrets;
 import dev.clienttelemetry.core.message.TokenFailure;
 import java.io.File;
-import java.security.cert.CertificateException;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.security.auth.login.LoginException;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.DisconnectException;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
-import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a client has not obtained a token or a ticket, or why a broker has rejected its credentials. Thread-safe. */
@@ -50,7 +34,8 @@ final class FailedLogins {
 
     /** Returns whether the request for an OAuth token or the Kerberos login has failed, which may be temporary. */
     static boolean isRetriable(Throwable failure) {
-        return TokenFailure.in(failure).filter(TokenFailure::isFailedRequest).isPresent() || isFailedKerberosLogin(failure);
+        return TokenFailure.in(failure).filter(TokenFailure::isFailedRequest).isPresent()
+                || isFailedKerberosLogin(failure);
     }
 
     /** Explains a failed login at the KDC or the token endpoint, or returns nothing for any other failure. */
@@ -101,15 +86,20 @@ final class FailedLogins {
 
     private String oauthLogin(TokenFailure failure) {
         Optional<String> proxyRemedy = new ProxyVariables(System.getenv()).remedy(true);
-        return NO_TOKEN + failure.reason() + ". Check the endpoint in " + client.nameOf("sasl.oauthbearer.token.endpoint.url")
-                + ", and the client's credentials." + proxyRemedy.map(remedy -> " " + remedy + ".").orElse("");
+        return NO_TOKEN + failure.reason() + ". Check the endpoint in "
+                + client.nameOf("sasl.oauthbearer.token.endpoint.url") + ", and the client's credentials."
+                + proxyRemedy.map(remedy -> " " + remedy + ".").orElse("");
     }
 
     private Optional<Exception> probeKerberos(List<Found> found) {
         if (kerberos == null) {
             return Optional.empty();
         }
-        return found.stream().filter(Found::accepts).findFirst().map(one -> BootstrapAddress.host(one.address())).flatMap(kerberos::probe);
+        return found.stream()
+                .filter(Found::accepts)
+                .findFirst()
+                .map(one -> BootstrapAddress.host(one.address()))
+                .flatMap(kerberos::probe);
     }
 
     private String kerberosAuthentication(Throwable failure) {

@@ -158,8 +158,7 @@ class OAuthLoginTest {
     private static String text(Throwable failure) {
         ClientDescription client = new ClientDescription("localhost:1", "SASL_PLAINTEXT", key -> "my." + key, "");
         ListenerProbe probe = new ListenerProbe(Duration.ofSeconds(20));
-        String text =
-                new ConnectionFailure(client, Probes.of(probe)).probeAndExplain(failure);
+        String text = new ConnectionFailure(client, Probes.of(probe)).probeAndExplain(failure);
         assertThat(text).doesNotContain("s3cret", "\n", ".java:");
         return text;
     }

@@ -5,7 +5,6 @@
 package dev.clienttelemetry.cli.source.connection;
 
 import dev.clienttelemetry.core.connection.KerberosProbe;
-import dev.clienttelemetry.core.connection.ConnectionFailure;
 import java.io.File;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;

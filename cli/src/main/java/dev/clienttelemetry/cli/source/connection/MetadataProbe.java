@@ -4,11 +4,9 @@
  */
 package dev.clienttelemetry.cli.source.connection;
 
-import org.apache.kafka.common.network.Selectable;
-import org.apache.kafka.common.network.ChannelBuilder;
-import java.nio.ByteBuffer;
-import java.net.InetSocketAddress;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,9 @@ import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.metrics.Metrics;
+import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.NetworkSend;
+import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.network.Selector;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -79,8 +79,11 @@ public final class MetadataProbe {
             try (Selector selector = newSelector(config, metrics)) {
                 Exchange exchange = new Exchange(selector, server, deadlineMs);
                 exchange.connect(address);
-                MetadataResponse response = exchange.requestMetadata(config.getString(AdminClientConfig.CLIENT_ID_CONFIG));
-                return response.brokers().stream().sorted(Comparator.comparingInt(Node::id)).toList();
+                MetadataResponse response =
+                        exchange.requestMetadata(config.getString(AdminClientConfig.CLIENT_ID_CONFIG));
+                return response.brokers().stream()
+                        .sorted(Comparator.comparingInt(Node::id))
+                        .toList();
             }
         } catch (IOException | RuntimeException e) {
             // A probe that fails proves nothing, and the caller explains the client's own failure.
@@ -97,15 +100,24 @@ public final class MetadataProbe {
     private static Selector newSelector(AdminClientConfig config, Metrics metrics) {
         LogContext logContext = new LogContext();
         ChannelBuilder channelBuilder = ClientUtils.createChannelBuilder(config, Time.SYSTEM, logContext);
-        return new Selector(MAX_RESPONSE_BYTES, Selector.NO_IDLE_TIMEOUT_MS, metrics, Time.SYSTEM,
-                /* metricGrpPrefix= */ "probe", /* metricTags= */ Map.of(), /* metricsPerConnection= */ false, channelBuilder, logContext);
+        return new Selector(
+                MAX_RESPONSE_BYTES,
+                Selector.NO_IDLE_TIMEOUT_MS,
+                metrics,
+                Time.SYSTEM,
+                /* metricGrpPrefix= */ "probe",
+                /* metricTags= */ Map.of(),
+                /* metricsPerConnection= */ false,
+                channelBuilder,
+                logContext);
     }
 
     /** One request on a new connection. Each step fails if the connection closes or the deadline passes. */
     private record Exchange(Selector selector, String connectionId, long deadlineMs) {
         /** Connects, and completes the TLS handshake and the SASL authentication. */
         void connect(InetSocketAddress address) throws IOException {
-            selector.connect(connectionId, address, Selectable.USE_DEFAULT_BUFFER_SIZE, Selectable.USE_DEFAULT_BUFFER_SIZE);
+            selector.connect(
+                    connectionId, address, Selectable.USE_DEFAULT_BUFFER_SIZE, Selectable.USE_DEFAULT_BUFFER_SIZE);
             while (!selector.isChannelReady(connectionId)) {
                 poll();
             }
@@ -113,7 +125,9 @@ public final class MetadataProbe {
 
         MetadataResponse requestMetadata(String clientId) throws IOException {
             RequestHeader header = new RequestHeader(ApiKeys.METADATA, VERSION, clientId, CORRELATION_ID);
-            MetadataRequest request = new MetadataRequest.Builder(/* topics= */ List.of(), /* allowAutoTopicCreation= */ false).build(VERSION);
+            MetadataRequest request = new MetadataRequest.Builder(
+                            /* topics= */ List.of(), /* allowAutoTopicCreation= */ false)
+                    .build(VERSION);
             selector.send(new NetworkSend(connectionId, request.toSend(header)));
             while (selector.completedReceives().isEmpty()) {
                 poll();
