@@ -17,7 +17,7 @@ public final class ClientCreationException extends RuntimeException {
         this.wrongProtocol = wrongProtocol;
     }
 
-    ClientCreationException(String message, Throwable cause) {
+    ClientCreationException(String message, @Nullable Throwable cause) {
         this(message, cause, false);
     }
 

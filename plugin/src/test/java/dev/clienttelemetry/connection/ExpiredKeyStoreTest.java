@@ -11,13 +11,12 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.export.topic.TopicExporter;
 import dev.clienttelemetry.export.topic.TopicSettings;
 import dev.clienttelemetry.metrics.ServiceIdentity;
+import dev.clienttelemetry.testing.broker.TlsListener;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.Certificates;
+import dev.clienttelemetry.testing.receiver.ReceiverTls;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -25,9 +24,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kafka's real clients connect to a TLS listener that requires a valid client certificate. */
 @Tag("extended")
@@ -47,34 +45,13 @@ class ExpiredKeyStoreTest {
 
     private Certificates authority;
     private Path expired;
-    private ServerSocket listener;
+    private TlsListener listener;
 
     @BeforeEach
     void listen() throws Exception {
         authority = new Certificates(directory);
         expired = authority.keyStoreThatExpires("old", EXPIRY);
-        SSLSocketFactory tls = authority.mutualTls().context().getSocketFactory();
-        listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Thread thread = new Thread(() -> {
-            while (!listener.isClosed()) {
-                catchThrowable(() -> handshake(tls));
-            }
-        });
-        thread.setDaemon(true);
-        thread.start();
-    }
-
-    private void handshake(SSLSocketFactory tls) throws IOException {
-        try (Socket socket = listener.accept()) {
-            SSLSocket secured = (SSLSocket) tls.createSocket(socket, null, false);
-            secured.setNeedClientAuth(true);
-            try {
-                secured.startHandshake();
-            } catch (SSLException rejected) {
-                // Closing a socket with unread bytes could discard the alert.
-                socket.getInputStream().readAllBytes();
-            }
-        }
+        listener = new TlsListener(authority.mutualTls().context());
     }
 
     @AfterEach
@@ -130,6 +107,22 @@ class ExpiredKeyStoreTest {
                 .doesNotContain("key store");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2020-01-02T03:04:05Z, has expired", "2120-01-02T03:04:05Z, is not valid yet"})
+    void theDatesOfTheBrokersCertificateAreNotBlamedOnTheClientsStores(Instant expiry, String problem)
+            throws Exception {
+        Path ofBroker = authority.keyStoreThatExpires("broker", expiry);
+        KeyStore keys = KeyStore.getInstance(ofBroker.toFile(), authority.password());
+        listener.close();
+        listener =
+                new TlsListener(ReceiverTls.server(keys, authority.password()).context());
+
+        assertThat(List.of(topicFailure(ofBroker), adminFailure(ofBroker, authority.trustStore())))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("A broker's certificate", problem)
+                        .doesNotContain("truststore", "keystore"));
+    }
+
     private String topicFailure(Path keyStore) throws IOException {
         Map<String, Object> producer =
                 TopicSettings.producer(settings(PluginClient.PRODUCER, keyStore, authority.trustStore()), 64 << 20);
@@ -161,7 +154,7 @@ class ExpiredKeyStoreTest {
         String password = new String(authority.password());
         Map<String, String> broker = Map.of(
                 "listeners",
-                "SSL://127.0.0.1:" + listener.getLocalPort(),
+                "SSL://" + listener.address(),
                 "inter.broker.listener.name",
                 "SSL",
                 "ssl.keystore.location",

@@ -283,6 +283,17 @@ class ClientMetricsTest {
         }
     }
 
+    @Test
+    void aBrokerThatIsDownBehindAnIngressIsNotBlamedOnThePort() throws Exception {
+        try (CannedListener ingress = new CannedListener(CannedListener.Response.HTTP)) {
+            ingress.closeHandshakes();
+
+            assertThat(impatiently("security.protocol=SSL\n", ingress.address()).err)
+                    .contains("closes them without a response", "Add --verbose")
+                    .doesNotContain("Check the port");
+        }
+    }
+
     /** The operating system accepts the connections, but nothing answers them. */
     @Test
     void anUnresponsiveListenerIsNotMistakenForAPlaintextListener() throws Exception {
@@ -290,7 +301,7 @@ class ClientMetricsTest {
             Run run = impatiently("security.protocol=SSL\n", "localhost:" + server.getLocalPort());
             assertThat(run.exitCode).isEqualTo(3);
             assertThat(run.err)
-                    .contains("it accepts connections but did not answer in time", "frozen", "tunnel")
+                    .contains("it accepts connections but did not answer in time", "frozen", "tunnel", "Add --verbose")
                     .doesNotContain("does not speak", "security.protocol");
         }
     }

@@ -25,6 +25,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +65,7 @@ class ConnectionMistakesIT {
     private static KafkaCluster cluster;
     private static ServerSocket silent;
     private static Path authority;
+    private static Certificates certificates;
 
     @TempDir
     private Path dir;
@@ -71,7 +73,7 @@ class ConnectionMistakesIT {
     @BeforeAll
     static void start() throws Exception {
         silent = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
-        Certificates certificates = new Certificates(shared);
+        certificates = new Certificates(shared);
         authority = certificates.authorityPem();
         KafkaCluster.Builder builder = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion());
         int controller = FreePorts.next();
@@ -82,6 +84,10 @@ class ConnectionMistakesIT {
         listener(builder, "REFUSED", "SASL_SSL", "localhost:1");
         listener(builder, "SILENT", "SSL", "localhost:" + silent.getLocalPort());
         listener(builder, "UNNAMED", "SSL", "127.0.0.1:PORT");
+        listener(builder, "TLS", "SSL", "localhost:PORT");
+        listener(builder, "EXPIRED", "SSL", "localhost:PORT");
+        Path expired = certificates.keyStoreThatExpires("expired", Instant.parse("2020-01-02T03:04:05Z"));
+        builder.property("listener.name.expired.ssl.keystore.location", expired.toString());
         cluster = builder.property("listeners", joined(BOUND))
                 .property("advertised.listeners", joined(ADVERTISED))
                 .property("controller.quorum.voters", "1@localhost:" + controller)
@@ -130,7 +136,7 @@ class ConnectionMistakesIT {
         assertThat(failure(command, listener, IMPATIENT + client(protocol)))
                 .contains("broker 1 advertises " + ADVERTISED.get(listener) + " (" + outcome + ")")
                 .contains("advertised.listeners", "may also just be down")
-                .doesNotContain("security.protocol", "Check --");
+                .doesNotContain("security.protocol", "Check --", "--verbose");
     }
 
     @Test
@@ -170,6 +176,37 @@ class ConnectionMistakesIT {
         assertThat(failure(command, "CONTROLLER", ""))
                 .contains("this is the listener of a controller. Put a broker's address in --bootstrap-server.")
                 .doesNotContain("3.7", "not support");
+    }
+
+    @Test
+    void anExpiredCertificateIsNotBlamedOnTheTrustStore() throws Exception {
+        assertThat(failure("export", "EXPIRED", client("SSL")))
+                .contains("A broker's certificate", "has expired")
+                .doesNotContain("truststore");
+    }
+
+    @Test
+    void aPkcs12TrustStoreWorksWithThePasswordThatTheHintAsksFor() throws Exception {
+        String settings = "security.protocol=SSL\nssl.truststore.location=" + certificates.trustStore() + "\n";
+        Run rejected = run("doctor", "TLS", settings);
+        assertThat(rejected.err())
+                .contains("Set ssl.truststore.password in --command-config")
+                .doesNotContain("security.protocol", "advertised.listeners");
+        assertThat(rejected.exitCode()).isEqualTo(2);
+
+        String password = "ssl.truststore.password=" + new String(certificates.password());
+
+        assertThat(run("export", "TLS", settings + password).exitCode()).isZero();
+    }
+
+    @Test
+    void aGuessSuggestsVerboseUnlessItIsGiven() throws Exception {
+        assertThat(failure("doctor", "SECURE", IMPATIENT)).contains("did not answer in time", "Add --verbose");
+
+        Run verbose = ClientMetricsScript.in(dir)
+                .run("export", "--bootstrap-server", BOUND.get("SECURE"), "--command-config", "settings", "--verbose");
+
+        assertThat(verbose.err()).contains("did not answer in time").doesNotContain("--verbose");
     }
 
     @Test

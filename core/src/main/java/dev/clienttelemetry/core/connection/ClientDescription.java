@@ -4,34 +4,8 @@
  */
 package dev.clienttelemetry.core.connection;
 
-import dev.clienttelemetry.core.connection.ListenerProbe.Found;
-import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
-import dev.clienttelemetry.core.message.ExceptionText;
-import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.Secrets;
-import dev.clienttelemetry.core.message.TokenFailure;
-import java.io.File;
-import java.security.cert.CertificateException;
-import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.security.auth.login.LoginException;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.errors.AuthenticationException;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.DisconnectException;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
-import org.apache.kafka.common.errors.SslAuthenticationException;
-import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What an error message needs to know about a Kafka client.
@@ -41,10 +15,22 @@ import org.jspecify.annotations.Nullable;
  * @param settingName maps a client setting to the key that the operator configures, for example
  *     {@code client.telemetry.admin.sasl.jaas.config} for {@code sasl.jaas.config}
  * @param permission the permissions that the principal needs, for example {@code WRITE on the topic}
+ * @param logAdvice a sentence that says how to see the log of Kafka's client; empty if that log is already visible
  */
-public record ClientDescription(String bootstrapServers, String securityProtocol, UnaryOperator<String> settingName, String permission) {
+public record ClientDescription(
+        String bootstrapServers,
+        String securityProtocol,
+        UnaryOperator<String> settingName,
+        String permission,
+        String logAdvice) {
     public ClientDescription {
         securityProtocol = securityProtocol.toUpperCase(Locale.ROOT);
+    }
+
+    /** Describes a client whose log is visible. */
+    public ClientDescription(
+            String bootstrapServers, String securityProtocol, UnaryOperator<String> settingName, String permission) {
+        this(bootstrapServers, securityProtocol, settingName, permission, "");
     }
 
     /** Returns whether the security protocol is SSL or SASL_SSL. */

@@ -4,34 +4,16 @@
  */
 package dev.clienttelemetry.core.connection;
 
-import dev.clienttelemetry.core.connection.ListenerProbe.Found;
-import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.Secrets;
-import dev.clienttelemetry.core.message.TokenFailure;
-import java.io.File;
-import java.security.cert.CertificateException;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
+import java.io.IOException;
+import java.security.UnrecoverableKeyException;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.security.auth.login.LoginException;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.errors.AuthenticationException;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
-import org.apache.kafka.common.errors.SslAuthenticationException;
-import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
-import org.jspecify.annotations.Nullable;
 
 /** Explains why Kafka rejects a client's settings, in one line without secrets. It does no I/O. Thread-safe. */
 public final class InvalidSettings {
@@ -57,7 +39,8 @@ public final class InvalidSettings {
      * @param address an address without a valid port
      */
     public String invalidAddress(String address) {
-        return "Invalid address " + Quoted.text(Secrets.hidden(address)) + " in " + settingName.apply("bootstrap.servers")
+        return "Invalid address " + Quoted.text(Secrets.hidden(address)) + " in "
+                + settingName.apply("bootstrap.servers")
                 + ": it needs a port from 1 to 65535. Write host:port, for example broker1:9092.";
     }
 
@@ -66,9 +49,12 @@ public final class InvalidSettings {
         return rejectedCredentials(failure).orElseGet(() -> withMissingSetting(ExceptionText.text(failure)));
     }
 
-    /** Explains an OAuth setting or a PEM key that Kafka has rejected, or returns nothing for any other failure. */
+    /** Explains an OAuth setting or a private key that Kafka has rejected, or returns nothing for any other failure. */
     Optional<String> rejectedCredentials(Throwable failure) {
-        return oauthSetting(failure).map(reason -> FailedLogins.NO_TOKEN + reason).or(() -> pemKey(failure));
+        return oauthSetting(failure)
+                .map(reason -> FailedLogins.NO_TOKEN + reason)
+                .or(() -> pemKey(failure))
+                .or(() -> keyPassword(failure));
     }
 
     /**
@@ -76,9 +62,7 @@ public final class InvalidSettings {
      * remedy, and quotes a malformed URL, in which secrets cannot be recognized.
      */
     private Optional<String> oauthSetting(Throwable failure) {
-        String messages = Causes.of(failure)
-                .map(Throwable::getMessage)
-                .collect(Collectors.joining(" "));
+        String messages = Causes.of(failure).map(Throwable::getMessage).collect(Collectors.joining(" "));
         if (messages.contains(ALLOWED_URLS)) {
             return Optional.of("Kafka does not allow the URL in " + settingName.apply(TOKEN_ENDPOINT)
                     + ". Add the whole URL to the system property " + ALLOWED_URLS + ", and restart.");
@@ -99,12 +83,25 @@ public final class InvalidSettings {
                 .filter(InvalidConfigurationException.class::isInstance)
                 .filter(cause -> String.valueOf(cause.getMessage()).startsWith("Invalid PEM keystore"))
                 .findFirst()
-                .map(cause -> ExceptionText.text(cause) + ". Check that the key in " + settingName.apply("ssl.keystore.key")
+                .map(cause -> ExceptionText.text(cause) + ". If the key is encrypted, set "
+                        + settingName.apply("ssl.key.password") + " to its password. Check that the key in "
+                        + settingName.apply("ssl.keystore.key")
                         + " or "
                         + settingName.apply("ssl.keystore.location")
                         + " is in PKCS#8 format. If it is not, run 'openssl pkcs8 -topk8 -nocrypt -in FILE -out NEW_FILE',"
                         + " replace only the key with the content of NEW_FILE, and remove any "
                         + settingName.apply("ssl.key.password") + ".");
+    }
+
+    private Optional<String> keyPassword(Throwable failure) {
+        // If the password of the whole store is wrong, the JDK wraps the same exception in an IOException.
+        boolean keyIsLocked = Causes.of(failure).anyMatch(UnrecoverableKeyException.class::isInstance)
+                && Causes.of(failure).noneMatch(IOException.class::isInstance);
+        if (!keyIsLocked) {
+            return Optional.empty();
+        }
+        return Optional.of(ExceptionText.text(failure) + ". Set " + settingName.apply("ssl.key.password")
+                + " to the password of the key in the key store.");
     }
 
     /** Adds the remedy to those of Kafka's messages that describe only the consequence of a missing key or jar. */
@@ -119,6 +116,11 @@ public final class InvalidSettings {
                     + settingName.apply("sasl.jaas.config") + "; for PLAIN, it is"
                     + " org.apache.kafka.common.security.plain.PlainLoginModule required username=\"USER\""
                     + " password=\"PASSWORD\"; and for SCRAM, replace plain.Plain with scram.Scram.";
+        }
+        if (text.contains("but certificate chain is not specified")
+                || text.contains("but private key is not specified")) {
+            return text + ". Set both " + settingName.apply("ssl.keystore.key") + " and "
+                    + settingName.apply("ssl.keystore.certificate.chain") + ".";
         }
         return MISSING_CLASS.matcher(text).find()
                 ? text + ". Check the name of the class, and add its jar to the environment variable CLASSPATH."

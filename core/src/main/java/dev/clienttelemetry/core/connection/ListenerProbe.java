@@ -168,9 +168,16 @@ public final class ListenerProbe {
             return new Found(address, Listener.UNKNOWN_HOST, "invalid address");
         }
         Found found = look(address, tls ? clientHello(address) : apiVersionsRequest());
-        return found.listener() == Listener.CLOSES
-                ? look(address, tls ? apiVersionsRequest() : clientHello(address))
-                : found;
+        if (found.listener() != Listener.CLOSES) {
+            return found;
+        }
+        if (!tls) {
+            return look(address, clientHello(address));
+        }
+        // An ingress that routes TLS by SNI sends plaintext to its default server, whose response says nothing about
+        // the broker.
+        Found inPlaintext = look(address, apiVersionsRequest());
+        return inPlaintext.listener() == Listener.PLAINTEXT ? inPlaintext : found;
     }
 
     private Found look(String address, byte[] greeting) {

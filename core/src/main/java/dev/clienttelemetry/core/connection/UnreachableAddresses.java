@@ -8,30 +8,12 @@ import dev.clienttelemetry.core.connection.ListenerProbe.Found;
 import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.Secrets;
-import dev.clienttelemetry.core.message.TokenFailure;
-import java.io.File;
 import java.security.cert.CertificateException;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.security.auth.login.LoginException;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.errors.AuthenticationException;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.DisconnectException;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
-import org.apache.kafka.common.errors.SslAuthenticationException;
-import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a client cannot use its bootstrap addresses or the addresses that the brokers advertise. The methods whose
@@ -59,22 +41,26 @@ final class UnreachableAddresses {
     private Optional<String> wrongProtocol(Found found) {
         if (found.listener() == Listener.TLS && !client.usesTls()) {
             return Optional.of(client.cannotReach() + found.address() + " speaks TLS, and the security protocol is "
-                    + client.securityProtocol() + ". Set " + client.nameOf("security.protocol") + " to SSL or SASL_SSL.");
+                    + client.securityProtocol() + ". Set " + client.nameOf("security.protocol")
+                    + " to SSL or SASL_SSL.");
         }
         if (found.listener() == Listener.PLAINTEXT && client.usesTls()) {
-            return Optional.of(client.cannotReach() + found.address() + " does not speak TLS, and the security protocol is "
-                    + client.securityProtocol() + ". Set " + client.nameOf("security.protocol") + " to PLAINTEXT or SASL_PLAINTEXT.");
+            return Optional.of(client.cannotReach() + found.address()
+                    + " does not speak TLS, and the security protocol is " + client.securityProtocol() + ". Set "
+                    + client.nameOf("security.protocol") + " to PLAINTEXT or SASL_PLAINTEXT.");
         }
         if (found.listener() == Listener.NOT_KAFKA) {
-            return Optional.of(client.cannotReach() + found.address() + " is not a Kafka listener, and responds with another"
-                    + " protocol such as HTTP. Check the port in " + client.nameOf("bootstrap.servers") + ".");
+            return Optional.of(
+                    client.cannotReach() + found.address() + " is not a Kafka listener, and responds with another"
+                            + " protocol such as HTTP. Check the port in " + client.nameOf("bootstrap.servers") + ".");
         }
         return Optional.empty();
     }
 
     /** Returns the cause and the remedy of a failed TLS handshake. */
     String probeAfterHandshake(Throwable cause, List<Found> found) {
-        Optional<String> known = probes.handshake().apply(cause);
+        Optional<String> known = BrokerCertificate.explainValidity(cause)
+                .or(() -> probes.handshake().apply(cause));
         if (known.isPresent()) {
             return known.get() + ".";
         }
@@ -104,8 +90,9 @@ final class UnreachableAddresses {
             return problems(found);
         }
         if (found.stream().filter(Found::accepts).allMatch(one -> one.listener() == Listener.CLOSES)) {
-            return "it accepts connections but closes them without a response. A broker may be restarting, a tunnel or"
-                    + " proxy may have no broker behind it, or the port may belong to another service, such as ZooKeeper.";
+            return withLogAdvice(
+                    "it accepts connections but closes them without a response. A broker may be restarting, a tunnel or"
+                            + " proxy may have no broker behind it, or the port may belong to another service, such as ZooKeeper.");
         }
         List<Node> brokers = probeMetadata(found);
         Optional<String> unreachableBroker = probeAdvertisedAddresses(brokers);
@@ -113,7 +100,12 @@ final class UnreachableAddresses {
             return unreachableBroker.get();
         }
         return "it accepts connections but did not answer in time (" + ExceptionText.text(cause) + "). "
-                + likelyCauses(found, brokers, settingsHaveWorked);
+                + withLogAdvice(likelyCauses(found, brokers, settingsHaveWorked));
+    }
+
+    /** Where the probes allow only a guess, Kafka's client has usually logged the real cause. */
+    private String withLogAdvice(String guess) {
+        return client.logAdvice().isEmpty() ? guess : guess + " " + client.logAdvice();
     }
 
     private List<Node> probeMetadata(List<Found> found) {
@@ -123,9 +115,11 @@ final class UnreachableAddresses {
 
     private Optional<String> probeAdvertisedAddresses(List<Node> brokers) {
         for (Node broker : brokers.subList(0, Math.min(brokers.size(), ListenerProbe.MAX_ADDRESSES))) {
-            Found one = probes.listeners().lookAt(BootstrapAddress.format(broker.host(), broker.port()), client.usesTls());
+            Found one =
+                    probes.listeners().lookAt(BootstrapAddress.format(broker.host(), broker.port()), client.usesTls());
             if (!answers(one)) {
-                return Optional.of("it answers, but broker " + broker.id() + " advertises " + Quoted.line(one.address()) + " ("
+                return Optional.of("it answers, but broker " + broker.id() + " advertises " + Quoted.line(one.address())
+                        + " ("
                         + one.outcome() + "). Check that broker's advertised.listeners, because clients must be able to"
                         + " reach the address from here. The broker may also just be down.");
             }

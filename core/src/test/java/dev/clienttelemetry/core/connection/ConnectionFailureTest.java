@@ -23,6 +23,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
@@ -62,7 +63,8 @@ class ConnectionFailureTest {
     private Path dir;
 
     private static ConnectionFailure failure(String servers, String protocol, Node... advertised) {
-        return new ConnectionFailure(new ClientDescription(servers, protocol, key -> "my." + key, "READ on it"),
+        return new ConnectionFailure(
+                new ClientDescription(servers, protocol, key -> "my." + key, "READ on it"),
                 Probes.of(new ListenerProbe(Duration.ofSeconds(20))).withMetadata(address -> List.of(advertised)));
     }
 
@@ -75,7 +77,12 @@ class ConnectionFailureTest {
                         new SslAuthenticationException(
                                 "SSL handshake failed", new CertificateExpiredException("too old")),
                         CANNOT_REACH
-                                + "SSL handshake failed: too old. Check my.ssl.truststore.location, and if brokers require a client certificate,"
+                                + "SSL handshake failed: too old. A broker's certificate, or a certificate in its chain,"
+                                + " has expired. Renew it on the broker, unless this machine's clock is wrong."),
+                Arguments.of(
+                        new SslAuthenticationException("SSL handshake failed", new CertPathBuilderException("no path")),
+                        CANNOT_REACH
+                                + "SSL handshake failed: no path. Check my.ssl.truststore.location, and if brokers require a client certificate,"
                                 + " my.ssl.keystore.location."),
                 Arguments.of(
                         new SslAuthenticationException(
@@ -136,7 +143,8 @@ class ConnectionFailureTest {
                     .isEqualTo(
                             "Cannot reach the cluster at " + address + ": " + address + " speaks TLS, and the security"
                                     + " protocol is SASL_PLAINTEXT. Set my.security.protocol to SSL or SASL_SSL.");
-            assertThat(failure(address, "SASL_SSL").probeAndExplain(new SslAuthenticationException("unknown authority")))
+            assertThat(failure(address, "SASL_SSL")
+                            .probeAndExplain(new SslAuthenticationException("unknown authority")))
                     .startsWith("Cannot reach the cluster at " + address + ": unknown authority. ");
         }
     }
@@ -183,6 +191,33 @@ class ConnectionFailureTest {
         }
     }
 
+    /** An ingress that routes by SNI closes the handshake if its broker is down, and has a default server for the rest. */
+    @ParameterizedTest
+    @CsvSource({"SSL, HTTP", "SASL_SSL, HTTP", "SSL, TLS_ALERT"})
+    void theDefaultServerOfAnIngressIsNotMistakenForTheBroker(String protocol, Response ofDefaultServer)
+            throws IOException {
+        try (CannedListener ingress = new CannedListener(ofDefaultServer);
+                CannedListener healthy = new CannedListener(Response.TLS_ALERT)) {
+            ingress.closeHandshakes();
+
+            assertThat(failure(ingress.address(), protocol).probeAndExplain(TIMEOUT))
+                    .contains("closes them without a response")
+                    .doesNotContain("my.");
+            assertThat(failure(healthy.address(), protocol, node(2, ingress)).probeAndExplain(TIMEOUT))
+                    .contains("broker 2 advertises " + ingress.address() + " (connection closed without a response)");
+        }
+    }
+
+    @Test
+    void aPlaintextBrokerThatClosesAHandshakeIsRecognized() throws IOException {
+        try (CannedListener broker = new CannedListener(Response.KAFKA)) {
+            broker.closeHandshakes();
+
+            assertThat(failure(broker.address(), "SSL").probeAndExplain(TIMEOUT))
+                    .contains("does not speak TLS");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"SASL_PLAINTEXT, KAFKA", "SASL_SSL, TLS_ALERT"})
     void aSecurityProtocolThatHasWorkedIsNotQuestioned(String protocol, Response response) throws IOException {
@@ -192,7 +227,9 @@ class ConnectionFailureTest {
 
             failure.settingsHaveWorked();
 
-            assertThat(failure.probeAndExplain(TIMEOUT)).contains("may be restarting").doesNotContain("protocol");
+            assertThat(failure.probeAndExplain(TIMEOUT))
+                    .contains("may be restarting")
+                    .doesNotContain("protocol");
             assertThat(failure.probeAndExplain(new SaslAuthenticationException("Invalid password")))
                     .contains("Check my.sasl.jaas.config");
         }
@@ -237,7 +274,8 @@ class ConnectionFailureTest {
     @Test
     void anAdvertisedHostCannotForgeALine() throws IOException {
         try (CannedListener broker = new CannedListener(Response.KAFKA)) {
-            ConnectionFailure failure = failure(broker.address(), "PLAINTEXT", new Node(1, "a\nERROR \033[2J" + "b".repeat(30_000), 9092));
+            ConnectionFailure failure =
+                    failure(broker.address(), "PLAINTEXT", new Node(1, "a\nERROR \033[2J" + "b".repeat(30_000), 9092));
 
             assertThat(failure.probeAndExplain(TIMEOUT))
                     .contains("invalid address")
@@ -321,7 +359,8 @@ class ConnectionFailureTest {
         settings.putAll(own);
         Throwable thrown = catchThrowable(() -> Admin.create(settings).close(Duration.ZERO));
         assertThat(thrown).as("Kafka accepts it").isInstanceOf(KafkaException.class);
-        String text = failure("localhost:1", own.getOrDefault("security.protocol", "PLAINTEXT")).probeAndExplain(thrown);
+        String text = failure("localhost:1", own.getOrDefault("security.protocol", "PLAINTEXT"))
+                .probeAndExplain(thrown);
         assertThat(text).doesNotContain("s3cret", "\n", "Failed to create new", "Failed create new");
         return text;
     }
@@ -367,7 +406,7 @@ class ConnectionFailureTest {
                         Files.readString(client.certificate()),
                         "ssl.keystore.key",
                         "-----BEGIN RSA PRIVATE KEY-----\ns3cretAA\n-----END RSA PRIVATE KEY-----")))
-                .contains("my.ssl.keystore.key", "PKCS#8");
+                .contains("my.ssl.keystore.key", "PKCS#8", "If the key is encrypted, set my.ssl.key.password");
     }
 
     @Test

@@ -6,6 +6,7 @@ package dev.clienttelemetry.export.topic;
 
 import dev.clienttelemetry.connection.KeyStoreExpiry;
 import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.core.connection.BrokerCertificate;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import java.time.Duration;
@@ -75,7 +76,8 @@ final class TopicPreparation implements TopicProducer.Preparation {
             }
         } catch (SslAuthenticationException e) {
             // A producer that already exists reports only timeouts.
-            String cause = KeyStoreExpiry.explain(e, PluginClient.PRODUCER, settings.producer())
+            String cause = BrokerCertificate.explainValidity(e)
+                    .or(() -> KeyStoreExpiry.explain(e, PluginClient.PRODUCER, settings.producer()))
                     .orElseGet(() -> ExceptionText.text(e));
             limitedLog.warn("tls", "Cannot write to the topic " + settings.name() + ": " + cause);
             throw e;

@@ -15,10 +15,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A port that gives one response to the first request of each connection, and then closes it. Thread-safe. */
 public final class CannedListener implements AutoCloseable {
     private static final int MAX_REQUEST_BYTES = 4096;
+    private static final byte TLS_HANDSHAKE = 0x16;
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private volatile Response response;
+    private volatile boolean closesHandshakes;
 
     /** What a client finds at a port. */
     public enum Response {
@@ -56,6 +58,11 @@ public final class CannedListener implements AutoCloseable {
         response = next;
     }
 
+    /** Closes later connections without a response if they begin with a TLS handshake. */
+    public void closeHandshakes() {
+        closesHandshakes = true;
+    }
+
     /** Returns how many requests have contained a text, such as a client id. */
     public long requests(String containing) {
         return requests.stream().filter(request -> request.contains(containing)).count();
@@ -68,7 +75,8 @@ public final class CannedListener implements AutoCloseable {
                 int length = socket.getInputStream().read(request);
                 if (length > 0) {
                     requests.add(new String(request, 0, length, StandardCharsets.ISO_8859_1));
-                    socket.getOutputStream().write(response.bytes.getBytes(StandardCharsets.ISO_8859_1));
+                    Response next = closesHandshakes && request[0] == TLS_HANDSHAKE ? Response.NONE : response;
+                    socket.getOutputStream().write(next.bytes.getBytes(StandardCharsets.ISO_8859_1));
                 }
             } catch (IOException e) {
                 // The client has gone, or the listener has been closed.

@@ -4,14 +4,15 @@
  */
 package dev.clienttelemetry.cli.command.option;
 
-import dev.clienttelemetry.core.connection.InvalidSettings;
-import dev.clienttelemetry.core.connection.ClientDescription;
-import dev.clienttelemetry.core.connection.Probes;
 import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.connection.KerberosCredentials;
 import dev.clienttelemetry.cli.source.connection.MetadataProbe;
+import dev.clienttelemetry.core.connection.ClientDescription;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
+import dev.clienttelemetry.core.connection.InvalidSettings;
 import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.connection.Probes;
+import dev.clienttelemetry.core.connection.StoreCheck;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
@@ -87,9 +88,9 @@ public final class ClusterOptions {
                     + " Defaults to CLIENT_METRICS_COMMAND_CONFIG.")
     private @Nullable Path commandConfig;
 
-    /** The main class reads this option before any logger exists. */
+    /** The main class also reads this option, before any logger exists. */
     @Option(names = "--verbose", description = "Print the Kafka client's warnings and errors to standard error.")
-    private boolean unusedVerbose;
+    private boolean verbose;
 
     /** The content of --command-config, which is kept because a pipe can be read only once. */
     private CommandConfig.@Nullable Content fileContent;
@@ -177,8 +178,7 @@ public final class ClusterOptions {
             Map<String, Object> resolved = new AbstractConfig(new ConfigDef(), settings, false).originals();
             INTERPRETED.forEach(key -> settings.computeIfPresent(key, resolved::getOrDefault));
         } catch (KafkaException e) {
-            throw new SettingsException(
-                    "In --command-config: " + invalidSettings.explain(e));
+            throw new SettingsException("In --command-config: " + invalidSettings.explain(e));
         }
     }
 
@@ -211,10 +211,19 @@ public final class ClusterOptions {
      *
      * @return the object that explains later failures of a client with these settings
      */
-    private ConnectionFailure checkBeforeConnecting(Map<String, Object> settings, String permission) throws ClusterException {
+    private ConnectionFailure checkBeforeConnecting(Map<String, Object> settings, String permission)
+            throws ClusterException {
         AdminClientConfig effective = validated(settings);
-        ClientDescription client = new ClientDescription(String.join(",", effective.getList(BOOTSTRAP)),
-                effective.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG), this::settingName, permission);
+        ClientDescription client = new ClientDescription(
+                String.join(",", effective.getList(BOOTSTRAP)),
+                effective.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG),
+                this::settingName,
+                permission,
+                verbose ? "" : "Add --verbose to see the warnings of Kafka's client, which may name the cause.");
+        Optional<String> missing = new StoreCheck(client, effective.values()).findMissingSettings();
+        if (missing.isPresent()) {
+            throw new SettingsException(missing.get());
+        }
         requireKafkaProtocol(client);
         Probes probes = Probes.of(new ListenerProbe(DIAGNOSIS_TIMEOUT))
                 .withMetadata(new MetadataProbe(settings, System::nanoTime)::brokers)
