@@ -10,6 +10,7 @@ import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.InvalidSettings;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.connection.Probes;
+import dev.clienttelemetry.core.connection.SslStore;
 import dev.clienttelemetry.core.message.ExceptionText;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

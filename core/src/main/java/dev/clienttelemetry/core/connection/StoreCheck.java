@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.core.connection;
 
+import static dev.clienttelemetry.core.connection.SslStore.KEY_STORE;
+import static dev.clienttelemetry.core.connection.SslStore.TRUST_STORE;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,11 +30,6 @@ import javax.net.ssl.X509TrustManager;
  * settings with which no handshake can succeed, and leaves every other mistake to Kafka's client. Thread-safe.
  */
 public final class StoreCheck {
-    private static final Store KEY_STORE =
-            new Store("ssl.keystore.location", "ssl.keystore.key", "ssl.keystore.type", "ssl.keystore.password");
-    private static final Store TRUST_STORE = new Store(
-            "ssl.truststore.location", "ssl.truststore.certificates", "ssl.truststore.type", "ssl.truststore.password");
-
     /** The JDK reads both of these formats with either type. Kafka's default is JKS. */
     private static final Set<String> JDK_TYPES = Set.of("JKS", "PKCS12");
 
@@ -39,9 +37,6 @@ public final class StoreCheck {
 
     private final ClientDescription client;
     private final Map<String, ?> settings;
-
-    /** The keys of one store. */
-    private record Store(String location, String inline, String type, String password) {}
 
     /**
      * Creates a check.
@@ -65,17 +60,17 @@ public final class StoreCheck {
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", problems));
     }
 
-    private Optional<String> missingPemType(Store store) {
+    private Optional<String> missingPemType(SslStore store) {
         if (!hasJdkType(store)) {
             return Optional.empty();
         }
-        boolean inline = isSet(store.inline());
-        if (!inline && !isPemFile(store)) {
+        Optional<String> inline = store.inline().stream().filter(this::isSet).findFirst();
+        if (inline.isEmpty() && !isPemFile(store)) {
             return Optional.empty();
         }
         // Kafka rejects a password for a PEM store.
         String removePassword = isSet(store.password()) ? ", and remove " + client.nameOf(store.password()) : "";
-        return Optional.of("The store in " + client.nameOf(inline ? store.inline() : store.location())
+        return Optional.of("The store in " + client.nameOf(inline.orElse(store.location()))
                 + " is in PEM format, but its type is " + text(store.type()) + ". Set " + client.nameOf(store.type())
                 + " to PEM" + removePassword + ".");
     }
@@ -97,7 +92,7 @@ public final class StoreCheck {
                 + client.nameOf(TRUST_STORE.password()) + ", or add the brokers' CA if the store is empty.");
     }
 
-    private boolean isPemFile(Store store) {
+    private boolean isPemFile(SslStore store) {
         if (!isSet(store.location())) {
             return false;
         }
@@ -127,15 +122,15 @@ public final class StoreCheck {
         }
     }
 
-    private byte[] read(Store store) throws IOException {
+    private byte[] read(SslStore store) throws IOException {
         return FileContent.of(Path.of(text(store.location()))).bytes();
     }
 
-    private boolean isFileWithoutPassword(Store store) {
+    private boolean isFileWithoutPassword(SslStore store) {
         return !text(store.location()).isEmpty() && !isSet(store.password());
     }
 
-    private boolean hasJdkType(Store store) {
+    private boolean hasJdkType(SslStore store) {
         return JDK_TYPES.contains(text(store.type()).toUpperCase(Locale.ROOT));
     }
 
