@@ -57,7 +57,8 @@ public final class KeyStoreExpiry {
                         + ". The plugin does not follow dynamic SSL settings. If that certificate is in use, "
                         + (location.isEmpty()
                                 ? "renew it in server.properties, and restart the broker"
-                                : "replace the file, or set " + kind.prefix() + LOCATION + " with that store's type and passwords, and restart the broker"));
+                                : "replace the file, or set " + kind.prefix() + LOCATION
+                                        + " with that store's type and passwords, and restart the broker"));
     }
 
     private static Optional<Instant> firstExpiry(PluginClient kind, Map<String, Object> settings) {

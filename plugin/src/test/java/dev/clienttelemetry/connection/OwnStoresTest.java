@@ -71,8 +71,8 @@ class OwnStoresTest {
 
     @ParameterizedTest
     @MethodSource("formats")
-    void anOwnTrustStoreReplacesOnlyTheTrustStore(Format ofBroker, Format ofPlugin, PluginClient kind, String brokerPrefix)
-            throws Exception {
+    void anOwnTrustStoreReplacesOnlyTheTrustStore(
+            Format ofBroker, Format ofPlugin, PluginClient kind, String brokerPrefix) throws Exception {
         Map<String, String> server = broker(ofBroker, brokerPrefix);
         put(server, kind.prefix(), plugins.trustStore(ofPlugin));
 
@@ -113,13 +113,19 @@ class OwnStoresTest {
         store.forEach((key, value) -> server.put(prefix + key, value));
     }
 
-    private static void assertLoads(PluginClient kind, Map<String, String> server, Certificate presented, Certificate trusted)
+    private static void assertLoads(
+            PluginClient kind, Map<String, String> server, Certificate presented, Certificate trusted)
             throws GeneralSecurityException {
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
-            factory.configure(kind.parse(ClientSettings.check(kind, server, "id")).values());
+            factory.configure(
+                    kind.parse(ClientSettings.check(kind, server, "id")).values());
 
-            assertThat(factory.keystore().getCertificateAlias(presented)).as("the presented certificate").isNotNull();
-            assertThat(factory.truststore().getCertificateAlias(trusted)).as("the trusted authority").isNotNull();
+            assertThat(factory.keystore().getCertificateAlias(presented))
+                    .as("the presented certificate")
+                    .isNotNull();
+            assertThat(factory.truststore().getCertificateAlias(trusted))
+                    .as("the trusted authority")
+                    .isNotNull();
         }
     }
 
@@ -156,11 +162,35 @@ class OwnStoresTest {
 
         Map<String, String> keyStore(Format format) throws IOException {
             return switch (format) {
-                case JKS -> Map.of("ssl.keystore.type", "JKS", "ssl.keystore.location", file("key.JKS"), "ssl.keystore.password", password, "ssl.key.password", name + "-key");
-                case PKCS12 -> Map.of("ssl.keystore.type", "PKCS12", "ssl.keystore.location", file("key.PKCS12"), "ssl.keystore.password", password);
-                case PKCS12_WITHOUT_TYPE -> Map.of("ssl.keystore.location", file("key.PKCS12"), "ssl.keystore.password", password);
+                case JKS ->
+                    Map.of(
+                            "ssl.keystore.type",
+                            "JKS",
+                            "ssl.keystore.location",
+                            file("key.JKS"),
+                            "ssl.keystore.password",
+                            password,
+                            "ssl.key.password",
+                            name + "-key");
+                case PKCS12 ->
+                    Map.of(
+                            "ssl.keystore.type",
+                            "PKCS12",
+                            "ssl.keystore.location",
+                            file("key.PKCS12"),
+                            "ssl.keystore.password",
+                            password);
+                case PKCS12_WITHOUT_TYPE ->
+                    Map.of("ssl.keystore.location", file("key.PKCS12"), "ssl.keystore.password", password);
                 case PEM_FILE -> Map.of("ssl.keystore.type", "PEM", "ssl.keystore.location", file("key.PEM"));
-                case INLINE_PEM -> Map.of("ssl.keystore.type", "PEM", "ssl.keystore.key", Files.readString(identity.key()), "ssl.keystore.certificate.chain", Files.readString(identity.certificate()));
+                case INLINE_PEM ->
+                    Map.of(
+                            "ssl.keystore.type",
+                            "PEM",
+                            "ssl.keystore.key",
+                            Files.readString(identity.key()),
+                            "ssl.keystore.certificate.chain",
+                            Files.readString(identity.certificate()));
             };
         }
 
@@ -168,17 +198,30 @@ class OwnStoresTest {
             Path pem = certificates.authorityPem();
             return switch (format) {
                 case JKS -> Map.of("ssl.truststore.location", file("trust.JKS"));
-                case PKCS12 -> Map.of("ssl.truststore.type", "PKCS12", "ssl.truststore.location", file("trust.PKCS12"), "ssl.truststore.password", password);
-                case PKCS12_WITHOUT_TYPE -> Map.of("ssl.truststore.location", file("trust.PKCS12"), "ssl.truststore.password", password);
+                case PKCS12 ->
+                    Map.of(
+                            "ssl.truststore.type",
+                            "PKCS12",
+                            "ssl.truststore.location",
+                            file("trust.PKCS12"),
+                            "ssl.truststore.password",
+                            password);
+                case PKCS12_WITHOUT_TYPE ->
+                    Map.of("ssl.truststore.location", file("trust.PKCS12"), "ssl.truststore.password", password);
                 case PEM_FILE -> Map.of("ssl.truststore.type", "PEM", "ssl.truststore.location", pem.toString());
-                case INLINE_PEM -> Map.of("ssl.truststore.type", "PEM", "ssl.truststore.certificates", Files.readString(pem));
+                case INLINE_PEM ->
+                    Map.of("ssl.truststore.type", "PEM", "ssl.truststore.certificates", Files.readString(pem));
             };
         }
 
         private void writeStores(String type, String keyPassword) throws IOException, GeneralSecurityException {
             KeyStore keys = KeyStore.getInstance(type);
             keys.load(null, null);
-            keys.setKeyEntry(name, issued.getKey(name, certificates.password()), keyPassword.toCharArray(), issued.getCertificateChain(name));
+            keys.setKeyEntry(
+                    name,
+                    issued.getKey(name, certificates.password()),
+                    keyPassword.toCharArray(),
+                    issued.getCertificateChain(name));
             write(keys, "key." + type);
 
             KeyStore trusted = KeyStore.getInstance(type);

@@ -106,11 +106,14 @@ class SecuredClusterIT {
             builder.property(prefix + "ssl.keystore.location", ownKeyStore.toString())
                     .property(prefix + "ssl.keystore.password", password)
                     .property(prefix + "ssl.truststore.type", "PEM")
-                    .property(prefix + "ssl.truststore.location", certificates.authorityPem().toString());
+                    .property(
+                            prefix + "ssl.truststore.location",
+                            certificates.authorityPem().toString());
         }
 
         try (BrokerWithPlugin broker = builder.start()) {
-            Map<String, Object> open = Map.of("bootstrap.servers", broker.cluster().bootstrapServers(OPEN));
+            Map<String, Object> open =
+                    Map.of("bootstrap.servers", broker.cluster().bootstrapServers(OPEN));
             broker.awaitRequestedMetrics(OPEN, List.of("org.apache.kafka."));
             String id = push(broker, "User:ANONYMOUS", open);
 
@@ -120,22 +123,22 @@ class SecuredClusterIT {
     }
 
     private static void awaitPushesInTheTopic(BrokerWithPlugin broker, Map<String, Object> security, Set<String> ids) {
-            Map<String, Object> reading = new HashMap<>(security);
-            reading.put("enable.metrics.push", "false");
-            // The documented ACLs allow no group.
-            reading.put("group.id", null);
-            // The plugin may not have created the topic yet, and this user must not.
-            reading.put("allow.auto.create.topics", "false");
-            try (KafkaConsumer<String, String> operator = broker.consumer("console", reading)) {
-                TopicPartition partition = new TopicPartition(TELEMETRY, 0);
-                operator.assign(List.of(partition));
-                operator.seekToBeginning(List.of(partition));
-                Set<String> written = new HashSet<>();
-                await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> {
-                    operator.poll(Duration.ofMillis(100)).forEach(push -> written.add(push.key()));
-                    return written.containsAll(ids);
-                });
-            }
+        Map<String, Object> reading = new HashMap<>(security);
+        reading.put("enable.metrics.push", "false");
+        // The documented ACLs allow no group.
+        reading.put("group.id", null);
+        // The plugin may not have created the topic yet, and this user must not.
+        reading.put("allow.auto.create.topics", "false");
+        try (KafkaConsumer<String, String> operator = broker.consumer("console", reading)) {
+            TopicPartition partition = new TopicPartition(TELEMETRY, 0);
+            operator.assign(List.of(partition));
+            operator.seekToBeginning(List.of(partition));
+            Set<String> written = new HashSet<>();
+            await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> {
+                operator.poll(Duration.ofMillis(100)).forEach(push -> written.add(push.key()));
+                return written.containsAll(ids);
+            });
+        }
     }
 
     private BrokerWithPlugin.Builder withAuthorizerSubscriptionsAndTopic() throws IOException {

@@ -29,7 +29,8 @@ final class OtelSettings {
         for (Map<?, ?> source : sources) {
             for (Map.Entry<?, ?> setting : source.entrySet()) {
                 String key = normalizedKey(setting.getKey().toString());
-                String value = normalizedValue(key, setting.getValue().toString().strip());
+                String value =
+                        normalizedValue(key, setting.getValue().toString().strip());
                 merged.put(key, value.isEmpty() ? merged.get(key) : value);
             }
         }

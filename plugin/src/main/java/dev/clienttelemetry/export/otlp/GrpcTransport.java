@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import okhttp3.Protocol;
 import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.time.Clock;
 import okhttp3.Headers;
 import okhttp3.MediaType;
+import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;

@@ -50,9 +50,11 @@ class AlpnTest extends OtlpTransportFixture {
 
     @Test
     void bothRemediesWork() throws IOException {
-        assertThat(sendThrough(OtlpProtocol.GRPC, relayTo(receiver.grpcEndpoint()), "h2").outcome())
+        assertThat(sendThrough(OtlpProtocol.GRPC, relayTo(receiver.grpcEndpoint()), "h2")
+                        .outcome())
                 .isEqualTo(Outcome.ACCEPTED);
-        assertThat(sendThrough(OtlpProtocol.HTTP_PROTOBUF, relayTo(receiver.httpEndpoint())).outcome())
+        assertThat(sendThrough(OtlpProtocol.HTTP_PROTOBUF, relayTo(receiver.httpEndpoint()))
+                        .outcome())
                 .isEqualTo(Outcome.ACCEPTED);
     }
 
@@ -65,7 +67,9 @@ class AlpnTest extends OtlpTransportFixture {
         };
 
         assertThat(sendThrough(OtlpProtocol.GRPC, badGateway).detail()).contains("502", "ALPN");
-        assertThat(sendThrough(OtlpProtocol.HTTP_PROTOBUF, badGateway).detail()).contains("502").doesNotContain("ALPN");
+        assertThat(sendThrough(OtlpProtocol.HTTP_PROTOBUF, badGateway).detail())
+                .contains("502")
+                .doesNotContain("ALPN");
     }
 
     @Test
@@ -73,8 +77,12 @@ class AlpnTest extends OtlpTransportFixture {
         // This is more than HTTP/2's preface and settings, so the client has finished connecting.
         RawServer.Conversation closing = socket -> socket.getInputStream().readNBytes(100);
 
-        assertThat(sendThrough(OtlpProtocol.GRPC, closing, "h2").detail()).contains("broke").doesNotContain("ALPN");
-        assertThat(sendThrough(OtlpProtocol.HTTP_PROTOBUF, closing).detail()).contains("broke").doesNotContain("ALPN");
+        assertThat(sendThrough(OtlpProtocol.GRPC, closing, "h2").detail())
+                .contains("broke")
+                .doesNotContain("ALPN");
+        assertThat(sendThrough(OtlpProtocol.HTTP_PROTOBUF, closing).detail())
+                .contains("broke")
+                .doesNotContain("ALPN");
     }
 
     @Test
@@ -83,9 +91,11 @@ class AlpnTest extends OtlpTransportFixture {
         settings.putAll(SHORT_TIMEOUT);
 
         // On a slow machine, the first handshake can time out instead of the request.
-        ExportResult result = await().atMost(PATIENCE).until(
-                () -> sendThrough(OtlpProtocol.GRPC, socket -> socket.getInputStream().readAllBytes()),
-                sent -> sent.outcome() == Outcome.TIMEOUT);
+        ExportResult result = await().atMost(PATIENCE)
+                .until(
+                        () -> sendThrough(OtlpProtocol.GRPC, socket -> socket.getInputStream()
+                                .readAllBytes()),
+                        sent -> sent.outcome() == Outcome.TIMEOUT);
 
         assertThat(result.detail()).contains("ALPN");
     }
@@ -109,7 +119,8 @@ class AlpnTest extends OtlpTransportFixture {
         return client -> {
             try (Socket backend = new Socket(endpoint.getHost(), endpoint.getPort())) {
                 // The task ends with an exception when either socket is closed.
-                new Thread(new FutureTask<>(() -> client.getInputStream().transferTo(backend.getOutputStream()))).start();
+                new Thread(new FutureTask<>(() -> client.getInputStream().transferTo(backend.getOutputStream())))
+                        .start();
                 backend.getInputStream().transferTo(client.getOutputStream());
             }
         };
