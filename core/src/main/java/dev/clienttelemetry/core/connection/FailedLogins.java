@@ -52,7 +52,7 @@ final class FailedLogins {
      * @param found what is listening at the bootstrap addresses
      * @return nothing if the failure has another cause
      */
-    Optional<String> atBroker(Throwable cause, List<Found> found) {
+    Optional<String> probeAtBroker(Throwable cause, List<Found> found) {
         if (String.valueOf(cause.getMessage()).endsWith("enabled mechanisms are []")) {
             return Optional.of(listenerWithoutSasl());
         }
@@ -85,7 +85,7 @@ final class FailedLogins {
     }
 
     private String oauthLogin(TokenFailure failure) {
-        Optional<String> proxyRemedy = new ProxyVariables(System.getenv()).remedy(true);
+        Optional<String> proxyRemedy = new ProxyVariables(System.getenv()).remedy(/* tls= */ true);
         return NO_TOKEN + failure.reason() + ". Check the endpoint in "
                 + client.nameOf("sasl.oauthbearer.token.endpoint.url") + ", and the client's credentials."
                 + proxyRemedy.map(remedy -> " " + remedy + ".").orElse("");

@@ -137,7 +137,7 @@ public final class ClusterOptions {
         try {
             Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
-            if (!failure.isRetriable(e)) {
+            if (!failure.probeWhetherRetriable(e)) {
                 throw notCreated(e, failure);
             }
         }
@@ -250,7 +250,7 @@ public final class ClusterOptions {
     /** Returns the exception for a failure that may be temporary. Every other failure is thrown as an invalid setting. */
     private static ClusterException notCreated(KafkaException e, ConnectionFailure failure) {
         String text = failure.probeAndExplain(e);
-        if (failure.isRetriable(e)) {
+        if (failure.probeWhetherRetriable(e)) {
             return new ClusterException(text, e);
         }
         throw new SettingsException("Invalid settings of Kafka's client: " + text);
