@@ -64,6 +64,13 @@ final class UnreachableAddresses {
         if (known.isPresent()) {
             return known.get() + ".";
         }
+        if (Causes.of(cause).noneMatch(CertificateException.class::isInstance)) {
+            // The client has not rejected a certificate, so an advertised address may lead to a server without TLS.
+            Optional<String> unreachableBroker = probeAdvertisedAddresses(probeMetadata(found));
+            if (unreachableBroker.isPresent()) {
+                return unreachableBroker.get() + " The client's error was: " + ExceptionText.text(cause) + ".";
+            }
+        }
         // The JDK uses subclasses of this exception for an untrusted or expired certificate.
         boolean wrongName = Causes.of(cause).anyMatch(at -> at.getClass() == CertificateException.class);
         if (!wrongName) {

@@ -26,11 +26,13 @@ import java.security.KeyStore;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
@@ -259,6 +261,25 @@ class ConnectionFailureTest {
             assertThat(failure.probeAndExplain(TIMEOUT))
                     .contains("may be restarting or overloaded")
                     .doesNotContain("advertises", "security.protocol");
+        }
+    }
+
+    @Test
+    void aHandshakeWithTheDefaultServerOfAnIngressDoesNotBlameTheStores() throws IOException {
+        Exception notTls = new SslAuthenticationException("Handshake failed", new SSLException("not TLS"));
+        Exception untrusted = new SslAuthenticationException("Handshake failed", new CertificateParsingException());
+        try (CannedListener routed = new CannedListener(Response.TLS_ALERT);
+                CannedListener unrouted = new CannedListener(Response.HTTP)) {
+            ConnectionFailure failure = failure(routed.address(), "SSL", node(2, unrouted));
+
+            assertThat(failure.probeAndExplain(notTls))
+                    .contains("broker 2 advertises " + unrouted.address(), "not TLS")
+                    .doesNotContain("my.ssl.");
+            assertThat(failure.probeAndExplain(untrusted)).contains("my.ssl.truststore.location");
+
+            unrouted.respondWith(Response.TLS_ALERT);
+
+            assertThat(failure.probeAndExplain(notTls)).contains("my.ssl.keystore.location");
         }
     }
 
