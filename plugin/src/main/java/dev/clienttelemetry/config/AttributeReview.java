@@ -23,6 +23,10 @@ final class AttributeReview {
 
     /** Reviews an entry of {@code applications.attributes}. */
     static Optional<String> ofKept(String entry) {
+        if (FilterEntries.meansDefault(entry)) {
+            return Optional.of("is a keyword only in " + Keys.APPLICATIONS_METRICS + ". Write it as "
+                    + String.join(",", Keys.DEFAULT_APPLICATION_ATTRIBUTES));
+        }
         return ofReservedKey(entry, "To keep it, add it to " + Keys.APPLICATIONS_LABELS + ".")
                 .or(() -> StandardAttributes.find(entry).flatMap(key -> FilterEntries.expect(entry, key)))
                 .or(() -> ofSyntax(entry));

@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.config;
 
+import dev.clienttelemetry.application.ApplicationSettings;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.name.MetricPrefixes;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,6 +33,10 @@ final class FilterEntries {
         return known.stream()
                 .filter(name -> withoutPunctuation(name).equalsIgnoreCase(letters))
                 .findFirst();
+    }
+
+    static boolean meansDefault(String entry) {
+        return MetricPrefixes.parse(unquoted(entry)).equalsIgnoreCase(ApplicationSettings.DEFAULT_METRICS);
     }
 
     static String unquoted(String entry) {

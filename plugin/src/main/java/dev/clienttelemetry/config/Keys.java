@@ -99,6 +99,7 @@ final class Keys {
                     Label.CLUSTER_ID)
             .map(Label::key)
             .toList();
+    static final List<String> DEFAULT_APPLICATION_ATTRIBUTES = List.of("group_id", "topic");
 
     static final ConfigDef DEFINITION = new ConfigDef()
             .define(
@@ -214,7 +215,7 @@ final class Keys {
             .define(
                     APPLICATIONS_ATTRIBUTES,
                     LIST,
-                    List.of("group_id", "topic"),
+                    DEFAULT_APPLICATION_ATTRIBUTES,
                     CompositeValidator.of(names(), distinctInPrometheus()),
                     MEDIUM,
                     "The attributes that application metrics keep. Series that differ only in other attributes"

@@ -8,6 +8,7 @@ import dev.clienttelemetry.application.ApplicationSettings;
 import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.name.MetricPrefixes;
 import dev.clienttelemetry.core.subscription.ClientMetricNames;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,6 +21,9 @@ import java.util.regex.Pattern;
 final class MetricPrefixReview {
     /** A prefix that is shorter than this, such as {@code org_}, can be an application's own. */
     private static final String KAFKA_NAMESPACE = "org.apache";
+
+    /** These words identify a standard prefix even without Kafka's namespace, unlike a word such as {@code app}. */
+    private static final List<String> CLIENT_ROLES = List.of("producer.", "consumer.");
 
     private static final Pattern SEPARATORS = Pattern.compile("[._:/-]+");
 
@@ -40,12 +44,14 @@ final class MetricPrefixReview {
 
     /** Reviews an entry of {@code applications.metrics}. */
     Optional<String> ofPrefixOrDefault(String entry) {
-        return meansDefault(entry) ? FilterEntries.expect(entry, ApplicationSettings.DEFAULT_METRICS) : ofPrefix(entry);
+        return FilterEntries.meansDefault(entry)
+                ? FilterEntries.expect(entry, ApplicationSettings.DEFAULT_METRICS)
+                : ofPrefix(entry);
     }
 
     /** Reviews an entry of any other list of prefixes. */
     Optional<String> ofPrefix(String entry) {
-        if (meansDefault(entry)) {
+        if (FilterEntries.meansDefault(entry)) {
             return Optional.of("is a keyword only in " + Keys.APPLICATIONS_METRICS + ". List prefixes instead.");
         }
         String unquoted = FilterEntries.unquoted(entry);
@@ -66,11 +72,6 @@ final class MetricPrefixReview {
         return FilterEntries.expect(MetricPrefixes.parse(entry), pushed);
     }
 
-    private static boolean meansDefault(String entry) {
-        return MetricPrefixes.parse(FilterEntries.unquoted(entry))
-                .equalsIgnoreCase(ApplicationSettings.DEFAULT_METRICS);
-    }
-
     /** Returns a prefix as clients spell it, or unchanged if it is unknown. */
     private String asPushed(String prefix) {
         String dotted = SEPARATORS.matcher(prefix).replaceAll(".");
@@ -87,7 +88,9 @@ final class MetricPrefixReview {
         }
         // The guide's tables omit Kafka's prefix. An included name can be an application's own, however.
         String completed = IncludedMetrics.KAFKA_PREFIX + name;
-        return known.hasWholeName(completed) && !included.includesAnyOf(prefix) ? completed : prefix;
+        boolean standard =
+                CLIENT_ROLES.stream().anyMatch(name::startsWith) ? known.has(completed) : known.hasWholeName(completed);
+        return standard && !included.includesAnyOf(prefix) ? completed : prefix;
     }
 
     /** Removes the aggregate from a name, unless that word belongs to the client's name, as in {@code latency.avg}. */

@@ -130,10 +130,13 @@ class FiltersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             applications.attributes | group.id | group_id
+            applications.attributes | default | group_id,topic
             metrics.include | "my.app." | my.app.
             metrics.include | ORG.APACHE.KAFKA. | org.apache.kafka.
             metrics.exclude | org_apache_kafka_consumer_fetch_ | org.apache.kafka.consumer.fetch.
             metrics.exclude | org.apache.kafka.producer.record-send-total | org.apache.kafka.producer.record.send.total
+            metrics.exclude | consumer.fetch.manager. | org.apache.kafka.consumer.fetch.manager.
+            applications.metrics | producer.batch.* | org.apache.kafka.producer.batch.
             applications.metrics | DEFAULT | default
             applications.metrics | "default | default
             applications.metrics | producer.batch.size.max | org.apache.kafka.producer.batch.size.max
@@ -179,12 +182,17 @@ class FiltersTest {
                 "attributes.exclude=shop, Order.Type, größe, http/route",
                 "applications.attributes=shop, tenant.id, member_id, node_id",
                 "metrics.include=org.apache.kafka., My_App_*, producer.batch.size.max",
-                "metrics.exclude=app., org_, consumer., org.apache.kafka.my_app., org.apache.kafka.producer.total",
+                "metrics.exclude=app., org_, org.apache.kafka.my_app., org.apache.kafka.producer.total",
                 "applications.metrics=default, default.app., my_app.*, *",
                 "application.rules=client_id=a-[a-z]*, group_id=(.*) => $1"
             })
     void unknownNamesAndCorrectPatternsCauseNoWarning(String setting) throws IOException {
         assertThat(warnings(setting)).isEmpty();
+    }
+
+    @Test
+    void anApplicationsOwnPrefixMayResembleAStandardOne() throws IOException {
+        assertThat(warnings("metrics.include=*", "metrics.exclude=consumer.")).isEmpty();
     }
 
     @Test
