@@ -237,6 +237,13 @@ class ClientMetricsConfigProviderTest {
         assertThat(provider.get(late.toString()).data()).containsOnlyKeys("names");
     }
 
+    @Test
+    void ignoresSpacesBetweenAllowedPaths() throws Exception {
+        provider.configure(Map.of("allowed.paths", "/other, " + dir + " , /third"));
+
+        assertThat(provider.get(write("subscriptions: []\n").toString()).data()).containsOnlyKeys("names");
+    }
+
     /** git-sync checks each commit out into a new directory, and then moves a link. */
     @Test
     void anAllowedLinkAllowsOnlyItsCurrentTarget() throws Exception {

@@ -38,7 +38,7 @@ public final class AllowedPaths {
         }
         List<Path> allowed = new ArrayList<>();
         for (String text : value.split(",")) {
-            Path path = Path.of(text).normalize();
+            Path path = Path.of(text.strip()).normalize();
             if (!path.isAbsolute()) {
                 throw new ConfigException(
                         "config.providers.<name>.param." + CONFIG, value, "Path " + path + " is not absolute");
