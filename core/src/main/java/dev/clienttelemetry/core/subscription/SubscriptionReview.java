@@ -194,16 +194,24 @@ public final class SubscriptionReview {
         }
         for (String prefix : subscription.metrics()) {
             if (!names.has(prefix)) {
-                String nearest = names.nearest(prefix);
                 warn(
                         subscription,
                         Kind.UNKNOWN_METRIC,
                         "no known client has a metric that begins with '" + Quoted.text(prefix) + "'",
-                        (nearest == null ? "" : "Did you mean '" + nearest + "'? ")
+                        correctionOf(prefix)
                                 + "'client-metrics list-metrics' shows the known names. Metrics that an application"
                                 + " registers are not among them.");
             }
         }
+    }
+
+    /** Returns a sentence that corrects an unknown prefix, followed by a space, or an empty string. */
+    private String correctionOf(String prefix) {
+        if (prefix.endsWith(Subscription.ALL_METRICS)) {
+            return "Remove the *, which clients take literally at the end of a prefix. ";
+        }
+        String nearest = names.nearest(prefix);
+        return nearest == null ? "" : "Did you mean '" + nearest + "'? ";
     }
 
     private void inclusion(Subscription subscription) {

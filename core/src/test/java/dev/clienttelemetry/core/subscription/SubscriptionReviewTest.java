@@ -307,6 +307,16 @@ class SubscriptionReviewTest {
     }
 
     @Test
+    void aTrailingStarIsNotTakenForAMisspelling() {
+        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.*", "match", JAVA)))
+                .singleElement()
+                .satisfies(
+                        w -> assertThat(w.remedy()).startsWith("Remove the *").doesNotContain("Did you mean"));
+        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "match", JAVA)))
+                .isEmpty();
+    }
+
+    @Test
     void warnsOfAPrefixThatNoKnownClientHas() {
         assertThat(review(Map.of("metrics", "org.apache.kafka.producers.", "match", JAVA)))
                 .singleElement()
