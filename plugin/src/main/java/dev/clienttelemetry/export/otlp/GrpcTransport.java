@@ -117,7 +117,7 @@ final class GrpcTransport extends OtlpTransport {
 
     private ExportResult notGrpc(Response response) {
         ExportResult answer = OtlpResponses.http(response.code(), response.header("retry-after"), "", clock.instant());
-        if (response.protocol() == Protocol.HTTP_1_1) {
+        if (response.protocol() == Protocol.HTTP_1_1 || response.protocol() == Protocol.HTTP_1_0) {
             answer = answer.withDetail(answer.detail() + OtlpResponses.ENABLE_ALPN);
         }
         if (answer.outcome() == ExportResult.Outcome.CONTENT_REJECTED) {

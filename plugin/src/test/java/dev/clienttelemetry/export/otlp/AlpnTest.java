@@ -25,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests through a load balancer that ends TLS, with and without offering HTTP/2. */
 class AlpnTest extends OtlpTransportFixture {
@@ -58,11 +60,13 @@ class AlpnTest extends OtlpTransportFixture {
                 .isEqualTo(Outcome.ACCEPTED);
     }
 
-    @Test
-    void aLoadBalancersOwnErrorNamesAlpnOnlyForGrpc() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"HTTP/1.0", "HTTP/1.1"})
+    void aLoadBalancersOwnErrorNamesAlpnOnlyForGrpc(String version) throws IOException {
         RawServer.Conversation badGateway = socket -> {
             while (RawServer.readRequest(socket.getInputStream())) {
-                socket.getOutputStream().write("HTTP/1.1 502 Bad\r\nContent-Length: 0\r\n\r\n".getBytes(ISO_8859_1));
+                socket.getOutputStream()
+                        .write((version + " 502 Bad\r\nContent-Length: 0\r\n\r\n").getBytes(ISO_8859_1));
             }
         };
 
