@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.testing.KafkaReferences;
 import java.util.List;
 import java.util.Set;
-import org.apache.kafka.common.annotation.InterfaceAudience;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,15 +43,6 @@ class KafkaInternalsTest {
     void usesOnlyTheAcceptedInternalClasses() throws Exception {
         Set<String> referenced = KafkaReferences.inModuleOf(ClientMetrics.class);
 
-        assertThat(referenced).filteredOn(name -> !isPublicApi(name)).containsExactlyInAnyOrderElementsOf(ACCEPTED);
-    }
-
-    private static boolean isPublicApi(String name) {
-        try {
-            return Class.forName(name, false, KafkaInternalsTest.class.getClassLoader())
-                    .isAnnotationPresent(InterfaceAudience.Public.class);
-        } catch (ClassNotFoundException e) {
-            return false;
-        }
+        assertThat(referenced).filteredOn(KafkaReferences::isInternal).containsExactlyInAnyOrderElementsOf(ACCEPTED);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.annotation.InterfaceAudience;
 
 /** Finds the Kafka classes that class files refer to, including those that are named in a string for reflection. */
 public final class KafkaReferences {
@@ -43,5 +44,15 @@ public final class KafkaReferences {
             }
         }
         return names;
+    }
+
+    /** Returns whether a class is missing, or not annotated as public API. The gateway's Kafka version lacks that annotation. */
+    public static boolean isInternal(String name) {
+        try {
+            return !Class.forName(name, false, KafkaReferences.class.getClassLoader())
+                    .isAnnotationPresent(InterfaceAudience.Public.class);
+        } catch (ClassNotFoundException e) {
+            return true;
+        }
     }
 }
