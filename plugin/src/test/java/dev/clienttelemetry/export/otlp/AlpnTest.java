@@ -6,7 +6,6 @@ package dev.clienttelemetry.export.otlp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
@@ -91,16 +90,14 @@ class AlpnTest extends OtlpTransportFixture {
 
     @Test
     @Tag("extended")
-    void aBackendThatIgnoresHttp1NamesAlpn() {
-        settings.putAll(SHORT_TIMEOUT);
+    void aBackendThatIgnoresHttp1NamesAlpn() throws IOException {
+        // The request must time out, but the TLS handshake must not, even on a slow machine.
+        settings.put("otel.exporter.otlp.timeout", "20s");
 
-        // On a slow machine, the first handshake can time out instead of the request.
-        ExportResult result = await().atMost(PATIENCE)
-                .until(
-                        () -> sendThrough(OtlpProtocol.GRPC, socket -> socket.getInputStream()
-                                .readAllBytes()),
-                        sent -> sent.outcome() == Outcome.TIMEOUT);
+        ExportResult result =
+                sendThrough(OtlpProtocol.GRPC, socket -> socket.getInputStream().readAllBytes());
 
+        assertThat(result.outcome()).isEqualTo(Outcome.TIMEOUT);
         assertThat(result.detail()).contains("ALPN");
     }
 
