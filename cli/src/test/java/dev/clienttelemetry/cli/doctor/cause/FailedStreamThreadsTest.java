@@ -5,11 +5,14 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +72,31 @@ class FailedStreamThreadsTest {
         story.runUntil(ofSeconds(90));
 
         assertThat(story.verdicts()).isEqualTo(expected);
+    }
+
+    /** The second case is a documented limit: the cause is lost if the Admin client leaves the window before the consumer. */
+    @ParameterizedTest
+    @CsvSource({"30, critical streams-thread-failed", "45, critical group-empty"})
+    void anApplicationThatHasExitedStaysCriticalAfterTheWindow(int firstConsumerPush, String expected) {
+        Duration failure = ofMinutes(15);
+        Duration exit = failure.plusSeconds(110);
+        story.group("app", steady().stoppingAt(failure)).clientId(CONSUMER).leavesAt(exit);
+        story.client(CONSUMER)
+                .group("app", second -> "worker")
+                .firstPushAt(ofSeconds(firstConsumerPush))
+                .lastPushAt(exit);
+        story.client("app-admin")
+                .with(Signal.LAST_POLL, second -> Double.NaN)
+                .with(Signal.FAILED_THREADS, second -> second < failure.toSeconds() ? 0 : 1)
+                .with(Signal.ALIVE_THREADS, second -> second < failure.toSeconds() ? 1 : 0)
+                .lastPushAt(exit);
+
+        Finding first = story.runUntil(failure.plusMinutes(5)).finding();
+        story.runUntil(failure.plusMinutes(20));
+
+        assertThat(first.rule()).isEqualTo("streams-thread-failed");
+        assertThat(story.verdicts()).isEqualTo(expected);
+        assertThat(story.finding().criticalSince()).isEqualTo(first.criticalSince());
     }
 
     @Test

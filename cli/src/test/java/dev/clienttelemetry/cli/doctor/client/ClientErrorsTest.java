@@ -4,10 +4,14 @@
  */
 package dev.clienttelemetry.cli.doctor.client;
 
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +43,43 @@ class ClientErrorsTest {
         assertThat(scene.only(180).evidence()).contains(evidence);
         assertThat(scene.only(180).remedy()).contains(remedy);
         assertThat(scene.only(600).severity()).isEqualTo(Severity.ADVICE);
+    }
+
+    @Test
+    void theWarningAboutAFailedThreadResolvesWhenTheApplicationIsBack() {
+        Story story = exitAfterAFailedThread();
+        streamsAdmin(story, 0, 1).firstPushAt(ofMinutes(30));
+
+        assertThat(warnings(story.runUntil(ofMinutes(30)))).containsExactly("streams-thread-failed");
+        assertThat(warnings(story.runUntil(ofMinutes(33)))).isEmpty();
+    }
+
+    @Test
+    void theWarningAboutAFailedThreadExpiresAfterADayWithoutPushes() {
+        Story story = exitAfterAFailedThread().examinedEvery(ofMinutes(1));
+
+        assertThat(warnings(story.runUntil(ofHours(24)))).containsExactly("streams-thread-failed");
+        assertThat(warnings(story.runUntil(ofHours(24).plusMinutes(10)))).isEmpty();
+    }
+
+    private static Story exitAfterAFailedThread() {
+        Story story = new Story();
+        streamsAdmin(story, 1, 0).lastPushAt(ofMinutes(1));
+        return story;
+    }
+
+    private static Story.Client streamsAdmin(Story story, int failedThreads, int aliveThreads) {
+        return story.client("billing-admin")
+                .with(Signal.LAST_POLL, second -> Double.NaN)
+                .with(Signal.FAILED_THREADS, second -> failedThreads)
+                .with(Signal.ALIVE_THREADS, second -> aliveThreads);
+    }
+
+    private static List<String> warnings(Story story) {
+        return story.diagnosis().findings().stream()
+                .filter(finding -> finding.severity() == Severity.WARNING)
+                .map(Finding::rule)
+                .toList();
     }
 
     @ParameterizedTest
