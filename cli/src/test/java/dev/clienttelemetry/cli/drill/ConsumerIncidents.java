@@ -132,15 +132,19 @@ final class ConsumerIncidents {
                         MANUAL_COMMIT);
     }
 
-    /** Fails halfway between two commits, which are 30 s apart. */
+    /**
+     * Fails halfway between two commits, which are 30 s apart. The Admin client does not push, because only chance decides
+     * whether it reports the failed thread before it closes. {@link DrillReplayTest} has recordings of both outcomes.
+     */
     private static void endStreams(Clients c) throws Exception {
         int[] firstSecond = {FOREVER};
-        c.input(10).streams(StreamThreadExceptionResponse.SHUTDOWN_CLIENT, () -> {
+        Runnable processRecord = () -> {
             firstSecond[0] = Math.min(firstSecond[0], c.seconds());
             if (c.seconds() - firstSecond[0] > 105) {
                 throw new IllegalStateException("cannot process the record");
             }
-        });
+        };
+        c.input(10).streams(StreamThreadExceptionResponse.SHUTDOWN_CLIENT, processRecord, SilentAdminSupplier.SETTING);
     }
 
     private static void pauseOnePartition(Clients c) throws Exception {

@@ -104,6 +104,16 @@ class DrillReplayTest {
         }
     }
 
+    /** The recording has only {@code dead-streams}, from a drill in which it pushed its failed thread just before it exited. */
+    @Test
+    void aPushedFailureNamesTheCauseOfAnEmptyGroup() throws IOException {
+        assertThat(Verdicts.of("failed-thread").about("group dead-streams"))
+                .filteredOn(Score::isAlarm)
+                .first()
+                .extracting(Finding::severity, Finding::rule)
+                .containsExactly(Severity.CRITICAL, "streams-thread-failed");
+    }
+
     /** The recording is from {@link DrillIT#healthyFleet}. */
     @Test
     void theHealthyFleetGetsOnlyAdviceAtEveryMomentOfItsRestarts() throws IOException {

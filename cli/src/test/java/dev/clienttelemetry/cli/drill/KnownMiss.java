@@ -28,11 +28,6 @@ record KnownMiss(String scenario, String finding, int maxAlerts, String reason) 
                     "If one of the short-lived processes gets the partition and catches up, the alert rightly ends. The"
                             + " next stall raises another one."),
             new KnownMiss(
-                    "dead-streams",
-                    "critical streams-thread-failed",
-                    1,
-                    "If the application pushes its failed thread before it exits, the alert names the more exact cause."),
-            new KnownMiss(
                     "flink-back-pressure",
                     "critical consumer-hung",
                     1,
