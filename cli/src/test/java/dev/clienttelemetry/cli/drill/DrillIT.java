@@ -129,9 +129,11 @@ class DrillIT {
                 String file = "drill-" + seconds + "s.recording";
 
                 Score single = new Score(scenarios, record(drill, file, HISTORY, () -> runDoctor(drill, "60s")));
+                Path recording = Path.of("target", file);
+                RecordedStalls stalls = new RecordedStalls(Recordings.read(Files.newInputStream(recording)));
                 ScoreHistory followed = new ScoreHistory(scenarios, 0)
-                        .tolerating(KnownMiss.ALL)
-                        .add(Verdicts.replay(Files.newInputStream(Path.of("target", file))));
+                        .tolerating(KnownMiss.ofDrill(stalls))
+                        .add(Verdicts.replay(Files.newInputStream(recording)));
 
                 TERMINAL.println("Push interval " + seconds + " s, a single doctor\n" + single);
                 TERMINAL.println("Push interval " + seconds + " s, a doctor that follows all samples\n" + followed);
@@ -150,7 +152,7 @@ class DrillIT {
     void frameworks() throws Exception {
         Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "frameworks-");
         ScoreHistory score =
-                new ScoreHistory(FrameworkCases.all(), FrameworkCases.FAULT_SECOND).tolerating(KnownMiss.ALL);
+                new ScoreHistory(FrameworkCases.all(), FrameworkCases.FAULT_SECOND).tolerating(KnownMiss.OF_FRAMEWORKS);
 
         Path recording = runConsole(directory, Framework.installAll(directory), score, FrameworkCases.END_SECOND);
 

@@ -93,9 +93,16 @@ final class ScoreHistory {
         return knownMisses.stream()
                 .filter(miss -> miss.scenario().equals(scenario.name())
                         && firstAlertMs(scenario) >= faultMs()
-                        && alerts(scenario).size() <= miss.maxAlerts())
+                        && miss.allowsAlerts().test(alertTimesMs(scenario)))
                 .filter(miss -> worst.stream().anyMatch(finding -> finding.matches(miss.finding())))
                 .findFirst();
+    }
+
+    /** Returns the exact time of the examination with which each alert began. */
+    private List<Long> alertTimesMs(Scenario scenario) {
+        return alerts(scenario).stream()
+                .map(alert -> scoresByTimeMs.ceilingKey(faultMs() + 1000 * alert.start()))
+                .toList();
     }
 
     /** Returns the findings of a scenario with one severity, from all examinations. */

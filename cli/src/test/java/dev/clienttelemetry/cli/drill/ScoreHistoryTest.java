@@ -53,7 +53,8 @@ class ScoreHistoryTest {
     void aKnownMissExcusesOnlyTheOutcomeThatItDescribes(String scenario, String severities, boolean excused)
             throws IOException {
         ScoreHistory score = new ScoreHistory(List.of(Scenario.warning("billing", "lag-grows", c -> {})), 1)
-                .tolerating(List.of(new KnownMiss(scenario, "warning lag-grows", 1, "It may stall once.")));
+                .tolerating(List.of(
+                        new KnownMiss(scenario, "warning lag-grows", KnownMiss.atMost(1), "It may stall once.")));
 
         String[] examinations = severities.split(" ");
         for (int second = 0; second < examinations.length; second++) {
