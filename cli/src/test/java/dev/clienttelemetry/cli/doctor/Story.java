@@ -115,6 +115,14 @@ public final class Story {
         return clients.get(clients.size() - 1);
     }
 
+    /** Adds the Admin client of a Streams application, which pushes the numbers of its threads and never polls. */
+    public Client streamsAdmin(String clientId, LongToDoubleFunction failedThreads, LongToDoubleFunction aliveThreads) {
+        return client(clientId)
+                .with(Signal.LAST_POLL, second -> Double.NaN)
+                .with(Signal.FAILED_THREADS, failedThreads)
+                .with(Signal.ALIVE_THREADS, aliveThreads);
+    }
+
     /** Adds the client instance of the member {@code worker}. */
     public Client pushingMember(String group) {
         return client(group).group(group, second -> WORKER.id());

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.fleet.Signal;
 import java.time.Duration;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -26,11 +25,7 @@ class FailedStreamThreadsTest {
     private void play(String user, LongUnaryOperator failed, int alive) {
         story.group("app", steady().stoppingAt(ofSeconds(15))).clientId(CONSUMER);
         story.client(CONSUMER).as("a").group("app", second -> "worker");
-        story.client("app-admin")
-                .as(user)
-                .with(Signal.LAST_POLL, second -> Double.NaN)
-                .with(Signal.FAILED_THREADS, failed::applyAsLong)
-                .with(Signal.ALIVE_THREADS, second -> alive);
+        story.streamsAdmin("app-admin", failed::applyAsLong, second -> alive).as(user);
     }
 
     @ParameterizedTest
@@ -64,10 +59,7 @@ class FailedStreamThreadsTest {
     void onlyTheProcessOfAVerifiedMemberAlerts(String memberId, String process, String expected) {
         story.group("app", steady().stoppingAt(ofSeconds(15))).clientId(CONSUMER);
         story.client(CONSUMER).group("app", second -> memberId);
-        story.client(process + "-admin")
-                .with(Signal.LAST_POLL, second -> Double.NaN)
-                .with(Signal.FAILED_THREADS, second -> 1)
-                .with(Signal.ALIVE_THREADS, second -> 0);
+        story.streamsAdmin(process + "-admin", second -> 1, second -> 0);
 
         story.runUntil(ofSeconds(90));
 
@@ -85,10 +77,10 @@ class FailedStreamThreadsTest {
                 .group("app", second -> "worker")
                 .firstPushAt(ofSeconds(firstConsumerPush))
                 .lastPushAt(exit);
-        story.client("app-admin")
-                .with(Signal.LAST_POLL, second -> Double.NaN)
-                .with(Signal.FAILED_THREADS, second -> second < failure.toSeconds() ? 0 : 1)
-                .with(Signal.ALIVE_THREADS, second -> second < failure.toSeconds() ? 1 : 0)
+        story.streamsAdmin(
+                        "app-admin",
+                        second -> second < failure.toSeconds() ? 0 : 1,
+                        second -> second < failure.toSeconds() ? 1 : 0)
                 .lastPushAt(exit);
 
         Finding first = story.runUntil(failure.plusMinutes(5)).finding();

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +47,7 @@ class ClientErrorsTest {
     @Test
     void theWarningAboutAFailedThreadResolvesWhenTheApplicationIsBack() {
         Story story = exitAfterAFailedThread();
-        streamsAdmin(story, 0, 1).firstPushAt(ofMinutes(30));
+        story.streamsAdmin("billing-admin", second -> 0, second -> 1).firstPushAt(ofMinutes(30));
 
         assertThat(warnings(story.runUntil(ofMinutes(30)))).containsExactly("streams-thread-failed");
         assertThat(warnings(story.runUntil(ofMinutes(33)))).isEmpty();
@@ -64,15 +63,8 @@ class ClientErrorsTest {
 
     private static Story exitAfterAFailedThread() {
         Story story = new Story();
-        streamsAdmin(story, 1, 0).lastPushAt(ofMinutes(1));
+        story.streamsAdmin("billing-admin", second -> 1, second -> 0).lastPushAt(ofMinutes(1));
         return story;
-    }
-
-    private static Story.Client streamsAdmin(Story story, int failedThreads, int aliveThreads) {
-        return story.client("billing-admin")
-                .with(Signal.LAST_POLL, second -> Double.NaN)
-                .with(Signal.FAILED_THREADS, second -> failedThreads)
-                .with(Signal.ALIVE_THREADS, second -> aliveThreads);
     }
 
     private static List<String> warnings(Story story) {
