@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the cluster's subscriptions with the supplied ones. It applies the differences if this broker is the live
- * broker with the lowest id, and otherwise warns if they persist. Not thread-safe.
+ * Compares the cluster's subscriptions with the supplied ones. The <em>responsible</em> broker, which is the live broker
+ * with the lowest id, applies the differences. The other brokers warn if the differences persist. Not thread-safe.
  */
 final class Reconciler {
     private static final Logger LOG = LoggerFactory.getLogger(SubscriptionSynchronizer.class);
@@ -44,7 +44,7 @@ final class Reconciler {
     /** The cluster's other subscriptions, as of the last comparison in which this broker applied its source. */
     private Set<String> otherNames = Set.of();
 
-    private boolean acting;
+    private boolean wasResponsible;
     /** The differences that the previous comparison found and left for another broker to apply. */
     private List<SubscriptionChange> awaited = List.of();
 
@@ -97,21 +97,21 @@ final class Reconciler {
      */
     boolean reconcile(ClusterSubscriptions cluster, SubscriptionSet supplied, int nodeId) throws ClusterException {
         SortedSet<Integer> live = cluster.liveBrokers();
-        boolean lowest = !live.isEmpty() && live.first() == nodeId;
-        String lowestId = live.isEmpty() ? "?" : live.first().toString();
-        logResponsibleBroker(lowest, lowestId);
+        boolean responsible = !live.isEmpty() && live.first() == nodeId;
+        String responsibleId = live.isEmpty() ? "?" : live.first().toString();
+        logResponsibleBroker(responsible, responsibleId);
         Map<String, Map<String, String>> present = cluster.read();
         Map<String, Map<String, String>> own = new TreeMap<>();
         Map<String, Map<String, String>> others = new TreeMap<>();
         present.forEach((name, config) -> (prune || ownNames.contains(name) ? own : others).put(name, config));
         List<SubscriptionChange> changes = SubscriptionChange.between(supplied, own, /* prune= */ true);
-        Allowed allowed = lowest ? allowed(changes, present.size()) : new Allowed(List.of(), null);
+        Allowed allowed = responsible ? allowed(changes, present.size()) : new Allowed(List.of(), null);
         // This is the last step before a change, because the client can reconnect to another cluster at any time.
         requireOwn(cluster);
         ownNames.removeIf(name -> !own.containsKey(name) && !supplied.byName().containsKey(name));
         metrics.setDrifted(changes.size());
-        if (!lowest) {
-            leaveTo(lowestId, changes);
+        if (!responsible) {
+            leaveTo(responsibleId, changes);
             return changes.isEmpty();
         }
         boolean complete = apply(cluster, allowed, changes.size());
@@ -121,14 +121,14 @@ final class Reconciler {
         return complete;
     }
 
-    private void logResponsibleBroker(boolean lowest, String lowestId) {
-        if (lowest != acting) {
-            acting = lowest;
+    private void logResponsibleBroker(boolean responsible, String responsibleId) {
+        if (responsible != wasResponsible) {
+            wasResponsible = responsible;
             LOG.info(
-                    lowest
+                    responsible
                             ? "This broker applies subscriptions, because it is the live broker with the lowest id"
                             : "Broker {} applies subscriptions, not this one",
-                    lowestId);
+                    responsibleId);
         }
     }
 
@@ -175,9 +175,9 @@ final class Reconciler {
      * Gives the responsible broker until the next comparison to apply the changes, and warns if it has not. That broker
      * may not have the plugin at all.
      */
-    private void leaveTo(String actingId, List<SubscriptionChange> changes) {
+    private void leaveTo(String responsibleId, List<SubscriptionChange> changes) {
         if (!changes.isEmpty() && changes.equals(awaited)) {
-            failures.accept(SynchronizerMessages.notAppliedBy(actingId, path, changes));
+            failures.accept(SynchronizerMessages.notAppliedBy(responsibleId, path, changes));
         }
         awaited = changes;
     }

@@ -69,16 +69,16 @@ final class SynchronizerMessages {
     }
 
     /** Says that the responsible broker has not made the changes, and what to do about each kind of change. */
-    static String notAppliedBy(String actingId, String path, List<SubscriptionChange> changes) {
+    static String notAppliedBy(String responsibleId, String path, List<SubscriptionChange> changes) {
         List<SubscriptionChange> deletions =
                 changes.stream().filter(SubscriptionChange::isDeletion).toList();
         String warning = "The cluster's subscriptions differ from " + path + ": " + names(changes)
-                + ". Only the live broker with the lowest id applies subscriptions, and broker " + actingId
+                + ". Only the live broker with the lowest id applies subscriptions, and broker " + responsibleId
                 + " has not done so.";
         if (changes.size() > deletions.size()) {
             warning += " During a migration from ZooKeeper, this is expected and needs no action. Otherwise, give"
                     + " every broker the plugin with the same settings and subscriptions, and check the log of"
-                    + " broker " + actingId + ".";
+                    + " broker " + responsibleId + ".";
         }
         if (!deletions.isEmpty()) {
             warning += " To delete " + names(deletions) + ", update that broker's source too. If its source is"
