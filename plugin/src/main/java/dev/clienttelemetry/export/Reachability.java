@@ -34,7 +34,8 @@ public final class Reachability {
             "ClientCreationException",
             "SASL_AUTHENTICATION_FAILED",
             "INVALID_REPLICATION_FACTOR",
-            "POLICY_VIOLATION");
+            "POLICY_VIOLATION",
+            "UNKNOWN_SERVER_ERROR");
 
     private static final String NEVER_ACCEPTED =
             "; the endpoint has never accepted anything, not even the plugin's own metrics: check its host, port and path";

@@ -25,13 +25,18 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Tests the topic exporter on a cluster whose policy and defaults do not suit the telemetry topic. */
 @Tag("extended")
 class TopicPolicyIT {
     private static final String TOPIC = "client-telemetry";
+    private static final String REACHABLE =
+            "kafka.server:type=ClientMetrics,name=ClientMetricsBackendReachable,exporter=topic";
+    /** Kafka logs this when an Admin client is closed, and each lookup of the topic has a client of its own. */
+    private static final String END_OF_LOOKUP = "App info kafka.admin.client for";
 
-    /** The policy that the broker loads. */
+    /** Rejects the telemetry topic in the way that Kafka expects. */
     public static final class OnePartition implements CreateTopicPolicy {
         @Override
         public void validate(RequestMetadata topic) {
@@ -47,6 +52,57 @@ class TopicPolicyIT {
         public void close() {}
     }
 
+    /** Throws a {@link NumberFormatException} for a topic without {@code min.insync.replicas}. */
+    public static final class Careless implements CreateTopicPolicy {
+        @Override
+        public void validate(RequestMetadata topic) {
+            LoggerFactory.getLogger("policy").info("The policy is checking {}", topic.topic());
+            if (Integer.parseInt(topic.configs().get("min.insync.replicas")) > topic.replicationFactor()) {
+                throw new PolicyViolationException("The topic could never be written.");
+            }
+        }
+
+        @Override
+        public void configure(Map<String, ?> configs) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void aPolicyThatMakesTheControllerResignIsNotAskedAtEachLookup(@TempDir Path directory) throws Exception {
+        Path policy = ClassJar.write(directory, Careless.class);
+        long startNanos = System.nanoTime();
+        try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
+                        .version("3.9.2")
+                        .cluster(cluster -> cluster.jars(policy).jmx())
+                        .property("create.topic.policy.class.name", Careless.class.getName())
+                        .property("client.telemetry.exporters", "otlp,topic")
+                        .start();
+                Admin admin = broker.admin();
+                BrokerJmx jmx = BrokerJmx.of(broker.node())) {
+            await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> countLines(broker, "Renouncing leadership") > 0);
+            long lookups = countLines(broker, END_OF_LOOKUP);
+            Uuid id = pushTwice(broker);
+            await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> countLines(broker, END_OF_LOOKUP) >= lookups + 3);
+
+            long attempts = countLines(broker, "The policy is checking " + TOPIC);
+            // On a slow machine, the first delay may have passed by now.
+            long minutes = Duration.ofNanos(System.nanoTime() - startNanos).toMinutes();
+            assertThat(attempts).isBetween(1L, 1 + minutes);
+            assertThat(awaitLine(broker, "the controller's log"))
+                    .contains("WARN", "UNKNOWN_SERVER_ERROR", "CreateTopicPolicy", "Create the topic by hand");
+            assertThat(jmx.value(REACHABLE, "Value")).isEqualTo(0L);
+
+            NewTopic topic = new NewTopic(TOPIC, 1, (short) 1).configs(Map.of("min.insync.replicas", "1"));
+            admin.createTopics(List.of(topic)).all().get();
+
+            awaitLine(broker, "Topic client-telemetry is reachable again");
+            awaitAllPushesInTheTopic(broker, id);
+            assertThat(jmx.value(REACHABLE, "Value")).isEqualTo(1L);
+        }
+    }
+
     @Test
     void pushesWaitUntilTheOperatorHasCreatedTheTopic(@TempDir Path directory) throws Exception {
         Path policy = ClassJar.write(directory, OnePartition.class);
@@ -59,12 +115,7 @@ class TopicPolicyIT {
                 Admin admin = broker.admin()) {
             assertThat(awaitLine(broker, "Ask the platform team"))
                     .contains("WARN", "POLICY_VIOLATION", "Create the topic by hand", "Pushes are kept");
-            Uuid id;
-            try (KafkaProducer<String, String> producer = broker.producer("early")) {
-                id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
-                broker.awaitNextPush(id);
-                broker.awaitNextPush(id);
-            }
+            Uuid id = pushTwice(broker);
             assertThat(broker.node().log()).doesNotContain("Topic client-telemetry is reachable");
 
             admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1))).all().get();
@@ -73,6 +124,19 @@ class TopicPolicyIT {
                     .contains("WARN", "message.timestamp.type=CreateTime");
             awaitAllPushesInTheTopic(broker, id);
         }
+    }
+
+    private static Uuid pushTwice(BrokerWithPlugin broker) {
+        try (KafkaProducer<String, String> producer = broker.producer("early")) {
+            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
+            broker.awaitNextPush(id);
+            broker.awaitNextPush(id);
+            return id;
+        }
+    }
+
+    private static long countLines(BrokerWithPlugin broker, String text) {
+        return broker.node().log().lines().filter(line -> line.contains(text)).count();
     }
 
     private static void awaitAllPushesInTheTopic(BrokerWithPlugin broker, Uuid id) {

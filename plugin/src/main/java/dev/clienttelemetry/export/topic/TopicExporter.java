@@ -120,7 +120,7 @@ public final class TopicExporter implements Exporter {
         return new TopicExporter(
                 settings,
                 refusal,
-                new TopicPreparation(settings, () -> clients.admin(settings.admin()), LOG),
+                new TopicPreparation(settings, () -> clients.admin(settings.admin()), LOG, System::nanoTime),
                 () -> clients.producer(settings.producer(), new OriginSerializer()),
                 LOG,
                 MIN_BACKOFF_MS);

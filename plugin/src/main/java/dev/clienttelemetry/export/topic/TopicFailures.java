@@ -27,6 +27,7 @@ import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -37,6 +38,9 @@ import org.apache.kafka.common.protocol.Errors;
  * missing leader, too few replicas or a missing ACL is a problem with the cluster and not with the push.
  */
 final class TopicFailures {
+    private static final String CREATE_BY_HAND = "Create the topic by hand, with message.timestamp.type=CreateTime, and"
+            + " limit its size with retention.ms and retention.bytes";
+
     private TopicFailures() {}
 
     /** Returns the result for a record that could not be written. */
@@ -69,8 +73,13 @@ final class TopicFailures {
                     + " set client.telemetry.topic.replication.factor";
         }
         if (failure instanceof PolicyViolationException) {
-            return ". The cluster's policy does not allow the plugin to create the topic. Create the topic by hand, with"
-                    + " message.timestamp.type=CreateTime, and limit its size with retention.ms and retention.bytes";
+            return ". The cluster's policy does not allow the plugin to create the topic. " + CREATE_BY_HAND;
+        }
+        if (failure instanceof CreationBackOff.ControllerFailedException) {
+            return ". The topic could not be created. Look for the cause in the controller's log; it may be an exception"
+                    + " in a CreateTopicPolicy. Before Kafka 4.2, each attempt can make the controller resign, so the"
+                    + " plugin waits up to an hour between attempts. Once the cause is corrected, you need not wait. "
+                    + CREATE_BY_HAND;
         }
         if (failure instanceof TopicProducer.NotListeningException) {
             return PluginClient.PRODUCER.addressAdvice();
@@ -119,7 +128,9 @@ final class TopicFailures {
             return isBufferFull(failure) ? "buffer_full" : "timeout";
         }
         Errors error = Errors.forException(failure);
-        return error == Errors.UNKNOWN_SERVER_ERROR ? failure.getClass().getSimpleName() : error.name();
+        // Kafka also returns this error for every exception that has no error code.
+        boolean withoutCode = error == Errors.UNKNOWN_SERVER_ERROR && !(failure instanceof UnknownServerException);
+        return withoutCode ? failure.getClass().getSimpleName() : error.name();
     }
 
     private static String text(Throwable failure) {

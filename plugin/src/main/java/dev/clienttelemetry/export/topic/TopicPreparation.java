@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -32,6 +33,7 @@ import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,14 +55,16 @@ final class TopicPreparation implements TopicProducer.Preparation {
     private final Supplier<Admin> clients;
     private final Logger log;
     private final RateLimitedLog limitedLog;
+    private final CreationBackOff creationBackOff;
     /** The id of the topic that was last compared with the settings. A recreated topic has a new id. */
     private @Nullable Uuid examinedId;
 
-    TopicPreparation(TopicSettings settings, Supplier<Admin> clients, Logger log) {
+    TopicPreparation(TopicSettings settings, Supplier<Admin> clients, Logger log, LongSupplier nanoClock) {
         this.settings = settings;
         this.clients = clients;
         this.log = log;
-        this.limitedLog = new RateLimitedLog(log, System::nanoTime);
+        this.limitedLog = new RateLimitedLog(log, nanoClock);
+        this.creationBackOff = new CreationBackOff(nanoClock);
     }
 
     @Override
@@ -70,7 +74,9 @@ final class TopicPreparation implements TopicProducer.Preparation {
             TopicDescription found = describe(admin);
             if (found == null) {
                 create(admin);
-            } else if (!found.topicId().equals(examinedId)) {
+            }
+            creationBackOff.reset();
+            if (found != null && !found.topicId().equals(examinedId)) {
                 compare(admin, found);
                 examinedId = found.topicId();
             }
@@ -104,6 +110,7 @@ final class TopicPreparation implements TopicProducer.Preparation {
             throw new UnknownTopicOrPartitionException(
                     "the topic " + settings.name() + " does not exist, and client.telemetry.topic.create is false");
         }
+        creationBackOff.requireElapsed();
         Integer configured = settings.replicationFactor();
         int replicas = configured != null ? configured : offsetsReplicationFactor(admin, anyBroker(admin));
         NewTopic topic = new NewTopic(settings.name(), settings.partitions(), (short) replicas).configs(configs());
@@ -117,6 +124,8 @@ final class TopicPreparation implements TopicProducer.Preparation {
                     configs());
         } catch (TopicExistsException byAnotherBroker) {
             // Another broker created it first. All brokers start with the same settings.
+        } catch (UnknownServerException e) {
+            throw creationBackOff.failed(e);
         }
     }
 

@@ -138,7 +138,7 @@ class TopicSettingsTest {
 
     private static TopicPreparation preparation(long retentionMs, long retentionBytes) {
         TopicSettings settings = new TopicSettings("telemetry", true, 6, 3, retentionMs, retentionBytes, Map.of());
-        return new TopicPreparation(settings, () -> null, LoggerFactory.getLogger("test"));
+        return new TopicPreparation(settings, () -> null, LoggerFactory.getLogger("test"), System::nanoTime);
     }
 
     private static TopicSettings settings(Map<String, Object> own) {
