@@ -190,11 +190,13 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
                 }
             }
         }
-        // Two warnings do not apply to the gateway. Unlike a broker, it does not make a client stop pushing after a
-        // push that is too large, and it does not offer zstd to clients that can fail with it.
+        // Three warnings do not apply to the gateway. Unlike a broker, it does not make a client stop pushing after a
+        // push that is too large, it does not offer zstd to clients that can fail with it, and it does not store
+        // subscriptions in the cluster.
         List<SubscriptionWarning> found = SubscriptionReview.of(read, 1, included).stream()
                 .filter(warning -> warning.kind() != SubscriptionWarning.Kind.BROAD
-                        && warning.kind() != SubscriptionWarning.Kind.ZSTD)
+                        && warning.kind() != SubscriptionWarning.Kind.ZSTD
+                        && warning.kind() != SubscriptionWarning.Kind.TOO_LONG)
                 .toList();
         for (SubscriptionWarning warning : found) {
             if (!warnings.contains(warning)) {

@@ -201,6 +201,17 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
+    void aSelectorMayBeLongerThanAClusterCouldStore() throws Exception {
+        write("subscriptions: [{name: long, metrics: [m.], match: {client_id: " + "billing-service-100|".repeat(2_000)
+                + "}}]\n");
+        try (CapturedWarnings captured = new CapturedWarnings();
+                ActiveSubscriptions present = read()) {
+            assertThat(present.get().byName()).containsOnlyKeys("long");
+            assertThat(captured.lines()).noneMatch(line -> line.contains("32767"));
+        }
+    }
+
+    @Test
     void anInvalidSourceFailsTheStartup() throws Exception {
         assertThatThrownBy(() -> read(ClientMetricsConfigProvider.class))
                 .isInstanceOf(ConfigException.class)

@@ -370,7 +370,8 @@ final class Keys {
                     30_000,
                     atLeast(100),
                     LOW,
-                    "How often the cluster's subscriptions are compared with the provider's. A provider that returns no"
+                    "How often the cluster's subscriptions are compared with the provider's. After a failure or a"
+                            + " remaining difference, the interval is at most 30 seconds. A provider that returns no"
                             + " time to live is also read at this interval.");
 
     private Keys() {}

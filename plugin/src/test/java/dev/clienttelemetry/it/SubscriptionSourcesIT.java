@@ -280,7 +280,8 @@ class SubscriptionSourcesIT {
                         admin,
                         new ConnectionFailure(
                                 new ClientDescription("b", "PLAINTEXT", key -> key, "all"),
-                                Probes.of(new ListenerProbe(Duration.ofSeconds(1)))))
+                                Probes.of(new ListenerProbe(Duration.ofSeconds(1)))),
+                        BrokerWithPlugin.ARRIVAL)
                 .read();
     }
 

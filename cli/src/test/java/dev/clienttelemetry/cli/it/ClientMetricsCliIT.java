@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.clients.admin.Admin;
@@ -221,6 +223,32 @@ class ClientMetricsCliIT {
                     .isZero();
             Run prune = run("apply", "none.yaml", "--prune", "--bootstrap-server", bootstrap);
             assertThat(prune.out()).as(prune.err()).endsWith("4000 subscriptions changed\n");
+        }
+    }
+
+    /** The names alone produce 8.4 MiB of metadata, because each of a subscription's three records repeats its name. */
+    @Test
+    @Tag("extended")
+    void longSubscriptionsStopNeitherTheControllerNorTheAdminClient() throws Exception {
+        Path files = Files.createDirectory(dir.resolve("long"));
+        String yaml = "subscriptions: [{name: %s, metrics: [x], interval: 60s, match: {client_id: '%s'}}]";
+        for (int i = 10; i < 100; i++) {
+            Files.writeString(files.resolve(i + ".yaml"), yaml.formatted(i + "n".repeat(32_765), "a"));
+        }
+        String clientIds =
+                IntStream.range(0, 2_000).mapToObj(i -> "billing-service-" + i).collect(Collectors.joining("|"));
+        Files.writeString(files.resolve("pilot.yaml"), yaml.formatted("pilot", clientIds));
+        String reason = "pilot: the value of 'match' has 40899 bytes, but Kafka accepts at most 32767";
+
+        Run validate = run("validate", "long/pilot.yaml");
+        assertThat(validate.out()).contains("WARNING Subscription " + reason);
+        assertThat(validate.exitCode()).isZero();
+        try (KafkaCluster cluster =
+                KafkaCluster.builder(KafkaDistribution.ofDefaultVersion()).start()) {
+            Run apply = run("apply", "long", "--bootstrap-server", cluster.bootstrapServers());
+
+            assertThat(apply.out()).as(apply.err()).contains("ERROR " + reason).endsWith("90 subscriptions changed\n");
+            assertThat(apply.exitCode()).isEqualTo(1);
         }
     }
 

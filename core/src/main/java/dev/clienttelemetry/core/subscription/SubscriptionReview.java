@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Warns about subscriptions that Kafka accepts but that can hurt clients or brokers. It reviews the whole set of
+ * Warns about valid subscriptions that can hurt clients or brokers, or have no effect. It reviews the whole set of
  * subscriptions that would be active together.
  */
 public final class SubscriptionReview {
@@ -110,6 +110,7 @@ public final class SubscriptionReview {
     }
 
     private void review(Subscription subscription) {
+        length(subscription);
         patterns(subscription);
         globs(subscription);
         instanceIds(subscription);
@@ -125,6 +126,11 @@ public final class SubscriptionReview {
 
     private void warn(Subscription subscription, Kind kind, String reason, String remedy) {
         warnings.add(new SubscriptionWarning(subscription.name(), kind, reason, remedy));
+    }
+
+    private void length(Subscription subscription) {
+        OverlongText.in(subscription)
+                .ifPresent(text -> warn(subscription, Kind.TOO_LONG, text.reason(), text.remedy()));
     }
 
     private void patterns(Subscription subscription) {

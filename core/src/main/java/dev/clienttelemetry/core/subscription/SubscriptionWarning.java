@@ -7,7 +7,7 @@ package dev.clienttelemetry.core.subscription;
 import dev.clienttelemetry.core.message.Quoted;
 
 /**
- * A problem that a set of subscriptions is likely to cause, although Kafka accepts it.
+ * A problem that a valid set of subscriptions is likely to cause.
  *
  * @param subscription the subscription's name
  * @param kind the kind of problem
@@ -45,7 +45,9 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         /** A selector is written as a glob, but is matched as a regular expression. */
         GLOB,
         /** A client instance id is written in hexadecimal, so it never matches. */
-        HEXADECIMAL_ID
+        HEXADECIMAL_ID,
+        /** The name or a value is too long to be stored in a cluster. The gateway has no such limit. */
+        TOO_LONG
     }
 
     /**

@@ -21,6 +21,17 @@ class SubscriptionReviewTest {
     private static final String JAVA = "client_software_name=apache-kafka-java,client_software_version=4[.][1-9].*";
     private static final String NOT_JAVA = "client_software_name=(?!apache).*";
 
+    @Test
+    void selectorsAreReportedIfTogetherTheyAreTooLongForKafka() {
+        String longest = "billing-service-100|".repeat(2_000).substring(0, 32_767 - (JAVA + ",client_id=").length());
+
+        assertThat(reviewClientId(longest)).isEmpty();
+        assertThat(reviewClientId(longest + "x"))
+                .singleElement()
+                .asString()
+                .contains("'match' has 32768 bytes, but Kafka accepts at most 32767", "several subscriptions");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -122,9 +122,11 @@ public final class ClusterOptions {
 
     private ClusterSubscriptions openSubscriptions(String permission) throws ClusterException {
         Map<String, Object> settings = settings();
-        ConnectionFailure failure = checkBeforeConnecting(settings, permission);
+        AdminClientConfig effective = validated(settings);
+        ConnectionFailure failure = checkBeforeConnecting(settings, effective, permission);
         try {
-            return new AdminClusterSubscriptions(Admin.create(settings), failure);
+            return new AdminClusterSubscriptions(
+                    Admin.create(settings), failure, AdminClusterSubscriptions.waitLimit(effective));
         } catch (KafkaException e) {
             throw notCreated(e, failure);
         }
@@ -133,7 +135,8 @@ public final class ClusterOptions {
     /** Checks the settings, and returns a connection for a source. The cluster need not be reachable yet. */
     public Connection connection() throws ClusterException {
         Map<String, Object> settings = settings();
-        ConnectionFailure failure = checkBeforeConnecting(settings, "the permissions that installation.md lists");
+        ConnectionFailure failure =
+                checkBeforeConnecting(settings, validated(settings), "the permissions that installation.md lists");
         try {
             Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
@@ -207,13 +210,12 @@ public final class ClusterOptions {
     }
 
     /**
-     * Rejects invalid settings and a port with another protocol.
+     * Rejects incomplete settings and a port with another protocol.
      *
      * @return the object that explains later failures of a client with these settings
      */
-    private ConnectionFailure checkBeforeConnecting(Map<String, Object> settings, String permission)
-            throws ClusterException {
-        AdminClientConfig effective = validated(settings);
+    private ConnectionFailure checkBeforeConnecting(
+            Map<String, Object> settings, AdminClientConfig effective, String permission) throws ClusterException {
         ClientDescription client = new ClientDescription(
                 String.join(",", effective.getList(BOOTSTRAP)),
                 effective.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG),
