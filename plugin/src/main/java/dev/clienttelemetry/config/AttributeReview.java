@@ -16,13 +16,13 @@ final class AttributeReview {
     private AttributeReview() {}
 
     /** Reviews an entry of {@code attributes.exclude}, where every spelling of a standard attribute takes effect. */
-    static Optional<String> ofExcluded(String entry) {
+    static Optional<String> ofExcludedAttribute(String entry) {
         String remedy = "To hide it, omit it from both " + Keys.LABELS + " and " + Keys.APPLICATIONS_LABELS + ".";
         return ofReservedKey(entry, remedy).or(() -> ofSyntax(entry));
     }
 
     /** Reviews an entry of {@code applications.attributes}. */
-    static Optional<String> ofKept(String entry) {
+    static Optional<String> ofApplicationAttribute(String entry) {
         if (FilterEntries.meansDefault(entry)) {
             return Optional.of("is a keyword only in " + Keys.APPLICATIONS_METRICS + ". Write it as "
                     + String.join(",", Keys.DEFAULT_APPLICATION_ATTRIBUTES));

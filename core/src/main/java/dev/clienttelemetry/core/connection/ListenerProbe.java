@@ -125,7 +125,7 @@ public final class ListenerProbe {
     Stream<Found> askInPlaintext(String bootstrapServers) {
         return addresses(bootstrapServers).stream()
                 .filter(ListenerProbe::hasPort)
-                .map(address -> look(address, apiVersionsRequest()));
+                .map(address -> connectAndSend(address, apiVersionsRequest()));
     }
 
     /**
@@ -139,7 +139,7 @@ public final class ListenerProbe {
     public @Nullable String refusal(String bootstrapServers) {
         List<String> refused = new ArrayList<>();
         for (String address : addresses(bootstrapServers)) {
-            Found found = hasPort(address) ? look(address, new byte[0]) : null;
+            Found found = hasPort(address) ? connectAndSend(address, new byte[0]) : null;
             if (found != null && found.accepts()) {
                 return null;
             }
@@ -151,11 +151,11 @@ public final class ListenerProbe {
     }
 
     /** Finds out what is listening at the first addresses. Addresses without a port are skipped. */
-    List<Found> look(String bootstrapServers, boolean tls) {
+    List<Found> identifyListeners(String bootstrapServers, boolean tls) {
         return addresses(bootstrapServers).stream()
                 .filter(ListenerProbe::hasPort)
                 .limit(MAX_ADDRESSES)
-                .map(address -> lookAt(address, tls))
+                .map(address -> identifyListener(address, tls))
                 .toList();
     }
 
@@ -163,24 +163,24 @@ public final class ListenerProbe {
      * Greets one address as a client with or without TLS would. If the listener closes the connection, it tries the other
      * protocol, because a broker without TLS closes a handshake just as a tunnel without a backend does.
      */
-    Found lookAt(String address, boolean tls) {
+    Found identifyListener(String address, boolean tls) {
         if (!hasPort(address)) {
             return new Found(address, Listener.UNKNOWN_HOST, "invalid address");
         }
-        Found found = look(address, tls ? clientHello(address) : apiVersionsRequest());
+        Found found = connectAndSend(address, tls ? clientHello(address) : apiVersionsRequest());
         if (found.listener() != Listener.CLOSES) {
             return found;
         }
         if (!tls) {
-            return look(address, clientHello(address));
+            return connectAndSend(address, clientHello(address));
         }
         // An ingress that routes TLS by SNI sends plaintext to its default server, whose response says nothing about
         // the broker.
-        Found inPlaintext = look(address, apiVersionsRequest());
+        Found inPlaintext = connectAndSend(address, apiVersionsRequest());
         return inPlaintext.listener() == Listener.PLAINTEXT ? inPlaintext : found;
     }
 
-    private Found look(String address, byte[] greeting) {
+    private Found connectAndSend(String address, byte[] greeting) {
         String host = Objects.requireNonNull(BootstrapAddress.host(address));
         try (Socket socket = connected(host, port(address))) {
             socket.setSoTimeout((int) timeout.toMillis());

@@ -30,7 +30,7 @@ final class UnreachableAddresses {
 
     /** Finds out what is listening at the first bootstrap addresses. */
     List<Found> probeBootstrapServers() {
-        return probes.listeners().look(client.bootstrapServers(), client.usesTls());
+        return probes.listeners().identifyListeners(client.bootstrapServers(), client.usesTls());
     }
 
     /** Explains the first listener that responds with another protocol than the client's, if there is one. */
@@ -122,8 +122,8 @@ final class UnreachableAddresses {
 
     private Optional<String> probeAdvertisedAddresses(List<Node> brokers) {
         for (Node broker : brokers.subList(0, Math.min(brokers.size(), ListenerProbe.MAX_ADDRESSES))) {
-            Found one =
-                    probes.listeners().lookAt(BootstrapAddress.format(broker.host(), broker.port()), client.usesTls());
+            Found one = probes.listeners()
+                    .identifyListener(BootstrapAddress.format(broker.host(), broker.port()), client.usesTls());
             if (!answers(one)) {
                 return Optional.of("it answers, but broker " + broker.id() + " advertises " + Quoted.line(one.address())
                         + " ("

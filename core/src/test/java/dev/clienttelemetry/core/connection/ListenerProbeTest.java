@@ -50,7 +50,7 @@ class ListenerProbeTest {
     void aHostThatCannotBeResolvedIsLeftToKafkasClient() {
         assertThat(probe.refusal("no-such-host.invalid:9092")).isNull();
         assertThat(probe.refusal("no-such-host.invalid:9092,localhost:1")).contains(RefusedConnection.uncapitalized());
-        assertThat(probe.look("no-such-host.invalid:9092", false))
+        assertThat(probe.identifyListeners("no-such-host.invalid:9092", false))
                 .singleElement()
                 .extracting(ListenerProbe.Found::listener)
                 .isEqualTo(ListenerProbe.Listener.UNKNOWN_HOST);
