@@ -28,13 +28,13 @@ final class Validators {
     static Validator exporters() {
         List<String> known =
                 List.of(ClientTelemetryConfig.OTLP, ClientTelemetryConfig.TOPIC, ClientTelemetryConfig.PROMETHEUS);
-        return that(
+        return noEmptyEntryAnd(that(
                 "one or more of " + String.join(", ", known),
-                value -> value instanceof List<?> names && !names.isEmpty() && known.containsAll(names));
+                value -> value instanceof List<?> names && !names.isEmpty() && known.containsAll(names)));
     }
 
     static Validator labels() {
-        return LambdaValidator.with(
+        return noEmptyEntryAnd(LambdaValidator.with(
                 (key, value) -> {
                     for (String label : strings(value)) {
                         if (!LABELS.contains(label)) {
@@ -45,7 +45,7 @@ final class Validators {
                         }
                     }
                 },
-                () -> "a list of labels");
+                () -> "a list of labels"));
     }
 
     static Validator staticLabels() {
@@ -75,16 +75,16 @@ final class Validators {
     static Validator includedPrefixes() {
         Predicate<String> valid = entry -> {
             String prefix = MetricPrefixes.parse(entry);
-            return !entry.isEmpty() && !prefix.contains(MetricPrefixes.WILDCARD) && !IncludedMetrics.isReserved(prefix);
+            return !prefix.contains(MetricPrefixes.WILDCARD) && !IncludedMetrics.isReserved(prefix);
         };
-        return that(
+        return noEmptyEntryAnd(that(
                 "* or one or more literal prefixes that are not reserved",
-                value -> !strings(value).isEmpty() && strings(value).stream().allMatch(valid));
+                value -> !strings(value).isEmpty() && strings(value).stream().allMatch(valid)));
     }
 
     static Validator names() {
-        return that("a list of names that are not labels", value -> strings(value).stream()
-                .noneMatch(name -> name.isEmpty() || LABELS.contains(name)));
+        return noEmptyEntryAnd(that("a list of names that are not labels", value -> strings(value).stream()
+                .noneMatch(LABELS::contains)));
     }
 
     /**
@@ -126,6 +126,20 @@ final class Validators {
 
     static Validator unlimitedOrAtLeast(long min) {
         return that("-1 for no limit, or at least " + min, value -> value instanceof Long n && (n == -1 || n >= min));
+    }
+
+    /** Names a list's empty entry first, because the other validator's message would not point to a stray comma. */
+    private static Validator noEmptyEntryAnd(Validator validator) {
+        return LambdaValidator.with(
+                (key, value) -> {
+                    int index = ((List<?>) value).indexOf("");
+                    if (index >= 0) {
+                        throw new ConfigException(
+                                key, value, "entry " + (index + 1) + " is empty; remove the extra comma");
+                    }
+                    validator.ensureValid(key, value);
+                },
+                validator::toString);
     }
 
     private static Validator that(String description, Predicate<Object> valid) {

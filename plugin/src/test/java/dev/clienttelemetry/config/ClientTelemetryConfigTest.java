@@ -12,11 +12,14 @@ import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.types.Password;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientTelemetryConfigTest {
@@ -25,8 +28,7 @@ class ClientTelemetryConfigTest {
     private static final String JMX = "org.apache.kafka.common.metrics.JmxReporter";
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "my.*.total", "**", "kafka.*", "my.,,other.", "kafka.", "org.apache.kafka.,Client-Metrics-"})
+    @ValueSource(strings = {"", "my.*.total", "**", "kafka.*", "kafka.", "org.apache.kafka.,Client-Metrics-"})
     void includedPrefixesMustBeAbleToMatch(String prefixes) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(Keys.METRICS_INCLUDE, prefixes)))
                 .hasMessageContaining("literal prefixes that are not reserved");
@@ -138,6 +140,25 @@ class ClientTelemetryConfigTest {
         assertThat(config.otel()).isEmpty();
     }
 
+    @ParameterizedTest
+    @MethodSource("listSettings")
+    void aStrayCommaIsRejectedWithThePositionOfTheEmptyEntry(String key) {
+        List<String> defaults = new ClientTelemetryConfig(Map.of()).getList(key);
+        String entry = defaults.isEmpty() ? "shop" : defaults.get(0);
+        Map<String, Integer> positions = Map.of(",", 1, ",X", 1, "X,", 2, "X,,X", 2, "X, ,X", 2, "X,X, ", 3);
+
+        positions.forEach((list, position) -> assertThatThrownBy(
+                        () -> new ClientTelemetryConfig(Map.of(key, list.replace("X", entry))))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageEndingWith(key + ": entry " + position + " is empty; remove the extra comma"));
+    }
+
+    static Stream<String> listSettings() {
+        return Keys.DEFINITION.configKeys().values().stream()
+                .filter(key -> key.type == ConfigDef.Type.LIST)
+                .map(key -> key.name);
+    }
+
     @Test
     void anEmptyListOfLabelsIsValid() {
         assertThat(new ClientTelemetryConfig(Map.of("client.telemetry.labels", "")).labels())
@@ -168,7 +189,6 @@ class ClientTelemetryConfigTest {
     @CsvSource(delimiter = '|', textBlock = """
             client_id,principle  | is not a label; expected 'principal'
             client_id,frobnicate | is not a label; expected one of client_instance_id, client_id
-            client_id,,principal | is not a label; expected one of client_instance_id, client_id
             """)
     void anUnknownLabelIsRejectedWithTheNearestKnownOne(String value, String message) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of("client.telemetry.labels", value)))

@@ -39,6 +39,10 @@ public final class InvalidSettings {
      * @param address an address without a valid port
      */
     public String invalidAddress(String address) {
+        if (address.isEmpty()) {
+            return settingName.apply("bootstrap.servers")
+                    + " has an empty entry. Remove any extra comma, and write each address as host:port.";
+        }
         return "Invalid address " + Quoted.text(Secrets.hidden(address)) + " in "
                 + settingName.apply("bootstrap.servers")
                 + ": it needs a port from 1 to 65535. Write host:port, for example broker1:9092.";
