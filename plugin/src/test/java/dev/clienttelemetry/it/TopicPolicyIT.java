@@ -91,7 +91,7 @@ class TopicPolicyIT {
             long minutes = Duration.ofNanos(System.nanoTime() - startNanos).toMinutes();
             assertThat(attempts).isBetween(1L, 1 + minutes);
             assertThat(awaitLine(broker, "the controller's log"))
-                    .contains("WARN", "UNKNOWN_SERVER_ERROR", "CreateTopicPolicy", "Create the topic by hand");
+                    .contains("WARN", "UNKNOWN_SERVER_ERROR", "CreateTopicPolicy", "create the topic by hand");
             assertThat(jmx.value(REACHABLE, "Value")).isEqualTo(0L);
 
             NewTopic topic = new NewTopic(TOPIC, 1, (short) 1).configs(Map.of("min.insync.replicas", "1"));

@@ -38,7 +38,7 @@ import org.apache.kafka.common.protocol.Errors;
  * missing leader, too few replicas or a missing ACL is a problem with the cluster and not with the push.
  */
 final class TopicFailures {
-    private static final String CREATE_BY_HAND = "Create the topic by hand, with message.timestamp.type=CreateTime, and"
+    private static final String BY_HAND = "by hand, with message.timestamp.type=CreateTime, and"
             + " limit its size with retention.ms and retention.bytes";
 
     private TopicFailures() {}
@@ -73,13 +73,13 @@ final class TopicFailures {
                     + " set client.telemetry.topic.replication.factor";
         }
         if (failure instanceof PolicyViolationException) {
-            return ". The cluster's policy does not allow the plugin to create the topic. " + CREATE_BY_HAND;
+            return ". The cluster's policy does not allow the plugin to create the topic. Create the topic " + BY_HAND;
         }
         if (failure instanceof CreationBackOff.ControllerFailedException) {
             return ". The topic could not be created. Look for the cause in the controller's log; it may be an exception"
                     + " in a CreateTopicPolicy. Before Kafka 4.2, each attempt can make the controller resign, so the"
-                    + " plugin waits up to an hour between attempts. Once the cause is corrected, you need not wait. "
-                    + CREATE_BY_HAND;
+                    + " plugin waits up to an hour between attempts. To avoid that wait, correct the cause and create"
+                    + " the topic " + BY_HAND;
         }
         if (failure instanceof TopicProducer.NotListeningException) {
             return PluginClient.PRODUCER.addressAdvice();
