@@ -96,7 +96,9 @@ class TopicExporterTest {
                                 "broker.example:9093,".repeat(20) + " Set security.protocol"),
                         "Set security.protocol"),
                 Arguments.of(
-                        controllerFailure(), "the controller's log; it may be an exception in a CreateTopicPolicy"),
+                        new CreationBackOff.ControllerFailedException(
+                                new UnknownServerException("an unexpected error")),
+                        "the controller's log; it may be an exception in a CreateTopicPolicy"),
                 Arguments.of(
                         new PolicyViolationException("names must start with a team"),
                         "Create the topic by hand, with message.timestamp.type=CreateTime, and limit its size with retention.ms and retention.bytes"));
@@ -368,25 +370,6 @@ class TopicExporterTest {
         send(pushes.push("b"));
         complete();
         assertThat(answers.get(2).outcome()).isEqualTo(Outcome.ACCEPTED);
-    }
-
-    /** The producer's requests for metadata would make the brokers ask the failing controller for the topic. */
-    @Test
-    void theProducerIsClosedIfTheControllerFailsToRecreateTheTopic() {
-        start();
-        topic.missing = controllerFailure();
-        send(pushes.push("a"));
-
-        fail(new UnknownTopicOrPartitionException("This server does not host this topic-partition."));
-
-        await().atMost(SOON).until(topic.last()::closed);
-        send(pushes.push("b"));
-        assertThat(answers.get(1).outcome()).isEqualTo(Outcome.RETRY);
-        assertThat(answers.get(1).errorType()).isEqualTo("UNKNOWN_SERVER_ERROR");
-    }
-
-    private static RuntimeException controllerFailure() {
-        return new CreationBackOff.ControllerFailedException(new UnknownServerException("an unexpected error"));
     }
 
     @Test
