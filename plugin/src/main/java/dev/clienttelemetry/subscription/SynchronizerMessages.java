@@ -92,7 +92,7 @@ final class SynchronizerMessages {
     }
 
     static String rejected(Map<String, String> reasonsByName) {
-        return "The cluster rejected " + reasonsByName.size()
+        return "Cannot apply " + reasonsByName.size()
                 + (reasonsByName.size() == 1 ? " subscription, " : " subscriptions, ")
                 + String.join("; ", RejectedChanges.lines(reasonsByName));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Formats the changes that a cluster rejected. Changes with the same reason, such as a missing ACL, share one line. */
+/** Formats the changes that were rejected. Changes with the same reason, such as a missing ACL, share one line. */
 public final class RejectedChanges {
     private RejectedChanges() {}
 
