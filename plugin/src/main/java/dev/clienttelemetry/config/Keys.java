@@ -164,7 +164,8 @@ final class Keys {
                     new NonEmptyString(),
                     MEDIUM,
                     "The client instances to export if instances.export=selected, in the syntax of a"
-                            + " subscription's match selectors, for example client_id=orders-.*")
+                            + " subscription's match selectors, for example client_id=orders-[0-9]+. Write [0-9] for a digit,"
+                            + " because server.properties drops a backslash.")
             .define(
                     INSTANCES_CHURN_MAX,
                     INT,
