@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     # .ci/run installs Debian packages.
     container: debian:bookworm
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - name: Install the build tools
         run: |
