@@ -18,15 +18,16 @@ import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import okio.BufferedSink;
-import okio.BufferedSource;
 
 /**
  * Sends OTLP over gRPC, with one unary call for each request, framed as the "gRPC over HTTP2" specification requires.
  */
 final class GrpcTransport extends OtlpTransport {
+    /** Each message begins with a compression flag and a length of four bytes. */
+    static final int FRAME_HEADER_BYTES = 5;
+
     private static final MediaType GRPC = MediaType.get("application/grpc");
     private static final String METHOD = "/opentelemetry.proto.collector.metrics.v1.MetricsService/Export";
-    private static final int FRAME_HEADER_BYTES = 5;
 
     private final Clock clock;
 
@@ -77,17 +78,20 @@ final class GrpcTransport extends OtlpTransport {
 
     @Override
     ExportResult interpret(Response response, KnownSecrets secrets) throws IOException {
+        if (!response.isSuccessful()) {
+            return notGrpc(response);
+        }
+        ResponseMessage message = ResponseMessage.ofGrpc(response, secrets);
+        // This skips the rest of the body.
+        Headers trailers = response.trailers();
+        if (OtlpResponses.hasGrpcError(trailers)) {
+            return OtlpResponses.grpcError(trailers, settings().gzip(), secrets);
+        }
         if (response.code() != 200) {
             return notGrpc(response);
         }
-        byte[] message = message(response.body().source());
         // A response without a message may carry its status in the headers ("Trailers-Only").
-        Headers trailers = response.headers();
-        if (trailers.get("grpc-status") == null) {
-            trailers = response.trailers();
-        }
-        String status = trailers.get("grpc-status");
-        if (status == null) {
+        if (!OtlpResponses.hasGrpcStatus(trailers) && !OtlpResponses.hasGrpcStatus(response.headers())) {
             return isGrpc(response)
                     ? ExportResult.of(ExportResult.Outcome.RETRY, "UNKNOWN", "the response has no grpc-status")
                     : ExportResult.of(
@@ -102,17 +106,12 @@ final class GrpcTransport extends OtlpTransport {
                                             ? " and add /v1/metrics to otel.exporter.otlp.metrics.endpoint"
                                             : ""));
         }
-        int code = code(status);
-        if (code != 0) {
-            return OtlpResponses.grpc(
-                    code,
-                    secrets.hidden(OtlpResponses.grpcMessage(trailers.get("grpc-message"))),
-                    trailers.get("grpc-status-details-bin"));
+        if (!message.isReadable()) {
+            return message.acceptedWithWarning();
         }
-        // The status indicates success. An invalid message only leaves it unknown whether some points were rejected.
-        return PartialSuccess.isResponse(message)
-                ? PartialSuccess.parse(message).answer(secrets)
-                : ExportResult.accepted(0, "(the response is not an ExportMetricsServiceResponse)");
+        return PartialSuccess.isResponse(message.bytes())
+                ? PartialSuccess.parse(message.bytes()).answer(secrets)
+                : ResponseMessage.CORRUPT.acceptedWithWarning();
     }
 
     private ExportResult notGrpc(Response response) {
@@ -132,29 +131,5 @@ final class GrpcTransport extends OtlpTransport {
     private static boolean isGrpc(Response response) {
         String type = response.header("content-type", "");
         return type != null && type.startsWith("application/grpc");
-    }
-
-    /** Returns the first message. It reads to the end of the body, because the trailers follow the body. */
-    private static byte[] message(BufferedSource source) throws IOException {
-        byte[] message = new byte[0];
-        if (source.request(FRAME_HEADER_BYTES)) {
-            boolean compressed = source.readByte() != 0;
-            int length = source.readInt();
-            if (!compressed && length > 0 && length <= MAX_RESPONSE_BYTES && source.request(length)) {
-                message = source.readByteArray(length);
-            }
-        }
-        while (!source.exhausted()) {
-            source.skip(source.getBuffer().size());
-        }
-        return message;
-    }
-
-    private static int code(String status) {
-        try {
-            return Integer.parseInt(status.strip());
-        } catch (NumberFormatException e) {
-            return 2;
-        }
     }
 }

@@ -16,13 +16,13 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import okio.BufferedSink;
-import okio.BufferedSource;
 
 /** Sends OTLP over HTTP with protobuf bodies. */
 final class HttpTransport extends OtlpTransport {
@@ -36,6 +36,9 @@ final class HttpTransport extends OtlpTransport {
     /** Matches text without markup. Bytes that are not UTF-8 have been decoded as U+FFFD. */
     private static final Pattern PLAIN_TEXT = Pattern.compile("(?:[^<\\p{Cc}\\uFFFD]|\\s)+");
 
+    /** Matches a character that does not occur in text, with or without markup. */
+    private static final Pattern BINARY = Pattern.compile("[\\p{Cc}\\uFFFD&&\\S]");
+
     private final Clock clock;
     private final Set<String> quotedTexts = ConcurrentHashMap.newKeySet();
 
@@ -46,6 +49,8 @@ final class HttpTransport extends OtlpTransport {
 
     @Override
     void prepare(Request.Builder request) {
+        // Without this header, OkHttp decompresses the response itself, and buffers a gzip header of any length.
+        request.header("accept-encoding", "gzip");
         if (settings().gzip()) {
             request.header("content-encoding", "gzip");
         }
@@ -80,7 +85,12 @@ final class HttpTransport extends OtlpTransport {
     @Override
     ExportResult interpret(Response response, KnownSecrets secrets) throws IOException {
         if (response.isSuccessful()) {
-            return success(response, bounded(response.body().source()), secrets);
+            ResponseMessage message = ResponseMessage.ofHttp(response, secrets);
+            // The trailers follow the body, which may be endless if it is unreadable.
+            Headers trailers = message.isReadable() ? response.trailers() : Headers.EMPTY;
+            return OtlpResponses.hasGrpcError(trailers)
+                    ? OtlpResponses.grpcError(trailers, settings().gzip(), secrets)
+                    : success(response, message, secrets);
         }
         if (response.isRedirect()) {
             HttpUrl target = settings().url().resolve(response.header("location", ""));
@@ -95,7 +105,7 @@ final class HttpTransport extends OtlpTransport {
         return OtlpResponses.http(
                 response.code(),
                 response.header("retry-after"),
-                secrets.hidden(errorMessage(response)),
+                secrets.hidden(errorMessage(response, secrets)),
                 clock.instant());
     }
 
@@ -130,34 +140,43 @@ final class HttpTransport extends OtlpTransport {
     /**
      * Interprets a response with a 2xx status. It counts as a success only if the body is an OTLP response or a short
      * text such as {@code OK}, because login pages and proxies also return 200. An empty body of any type is a valid
-     * response, and so is a JSON object.
+     * response, and so is a JSON object. If the body cannot be read, its content type decides.
      */
-    private ExportResult success(Response response, byte[] body, KnownSecrets secrets) {
+    private ExportResult success(Response response, ResponseMessage message, KnownSecrets secrets) {
+        String type = contentType(response);
+        boolean json = type.startsWith("application/json");
+        boolean mayBeProtobuf = type.isEmpty() || isProtobuf(response);
+        if (!message.isReadable()) {
+            return json || mayBeProtobuf ? message.acceptedWithWarning() : notOtlp(response, secrets);
+        }
+        byte[] body = message.bytes();
         if (body.length == 0) {
             return ExportResult.accepted(0, "");
         }
-        String type = response.header("content-type", "");
-        String lower = type == null ? "" : type.toLowerCase(Locale.ROOT).strip();
-        if (lower.startsWith("application/json")) {
+        if (json) {
             PartialSuccess partial = JsonPartialSuccess.parse(body);
             if (partial != null) {
                 return partial.answer(secrets);
             }
-        } else if ((lower.isEmpty() || lower.startsWith("application/x-protobuf"))
-                && (body.length == MAX_RESPONSE_BYTES || PartialSuccess.isResponse(body))) {
+        } else if (mayBeProtobuf && PartialSuccess.isResponse(body)) {
             return PartialSuccess.parse(body).answer(secrets);
         }
-        if (body.length <= MAX_ACKNOWLEDGEMENT_BYTES) {
-            String text = new String(body, StandardCharsets.UTF_8);
-            if (PLAIN_TEXT.matcher(text).matches()) {
-                return acknowledged(response, secrets.hidden(text));
-            }
+        String text = new String(body, StandardCharsets.UTF_8);
+        if (body.length <= MAX_ACKNOWLEDGEMENT_BYTES && PLAIN_TEXT.matcher(text).matches()) {
+            return acknowledged(response, secrets.hidden(text));
         }
+        return isProtobuf(response) && BINARY.matcher(text).find()
+                ? ResponseMessage.CORRUPT.acceptedWithWarning()
+                : notOtlp(response, secrets);
+    }
+
+    private static ExportResult notOtlp(Response response, KnownSecrets secrets) {
+        String type = secrets.hidden(Quoted.line(response.header("content-type")));
         return ExportResult.of(
                 ExportResult.Outcome.ENDPOINT_REJECTS,
                 ExportResult.INVALID_RESPONSE,
                 "HTTP " + response.code() + " with "
-                        + (lower.isEmpty() ? "no content type" : secrets.hidden(Quoted.line(type)))
+                        + (type.isEmpty() ? "no content type" : type)
                         + " and a body that is not an OTLP response" + OtlpResponses.CHECK_ADDRESS);
     }
 
@@ -173,10 +192,10 @@ final class HttpTransport extends OtlpTransport {
                                 + " path in otel.exporter.otlp.endpoint");
     }
 
-    private static String errorMessage(Response response) {
+    private static String errorMessage(Response response, KnownSecrets secrets) {
         byte[] body;
         try {
-            body = bounded(response.body().source());
+            body = ResponseMessage.ofHttp(response, secrets).bytes();
         } catch (IOException e) {
             // The status code is enough, even without the error message.
             return "";
@@ -187,13 +206,12 @@ final class HttpTransport extends OtlpTransport {
     }
 
     private static boolean isProtobuf(Response response) {
-        String type = response.header("content-type", "");
-        return type != null && type.startsWith("application/x-protobuf");
+        return contentType(response).startsWith("application/x-protobuf");
     }
 
-    private static byte[] bounded(BufferedSource source) throws IOException {
-        source.request(MAX_RESPONSE_BYTES);
-        return source.getBuffer()
-                .readByteArray(Math.min(MAX_RESPONSE_BYTES, source.getBuffer().size()));
+    /** Returns the content type in lower case, or an empty string. */
+    private static String contentType(Response response) {
+        String type = response.header("content-type");
+        return type == null ? "" : type.toLowerCase(Locale.ROOT).strip();
     }
 }

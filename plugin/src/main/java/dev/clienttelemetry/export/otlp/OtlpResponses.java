@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import java.nio.charset.StandardCharsets;
@@ -13,8 +14,10 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import okhttp3.Headers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,12 @@ final class OtlpResponses {
     private static final Pattern MESSAGE_TOO_LARGE =
             Pattern.compile("larger than|too large|exceeds (the )?max[a-z ]* size", Pattern.CASE_INSENSITIVE);
 
+    /** Envoy reports HTTP 413 as UNKNOWN with this text. Backends use UNKNOWN for any error, so it must match exactly. */
+    private static final String ENVOY_TOO_LARGE = "Payload Too Large";
+
+    private static final int OK = 0;
     private static final int CANCELLED = 1;
+    private static final int UNKNOWN = 2;
     private static final int INVALID_ARGUMENT = 3;
     private static final int DEADLINE_EXCEEDED = 4;
     private static final int NOT_FOUND = 5;
@@ -70,11 +78,13 @@ final class OtlpResponses {
             + " enable ALPN with h2 on the endpoint or its load balancer, or use OTLP over HTTP";
 
     private static final String CHECK_BACKEND = "; see the backend's log";
+    private static final String CHECK_COMPRESSION =
+            ". If the endpoint does not support gzip, set otel.exporter.otlp.compression=none";
 
     private OtlpResponses() {}
 
     /**
-     * Returns the result for a response without gRPC status.
+     * Returns the result for an HTTP status that is not a success.
      *
      * @param status the HTTP status
      * @param retryAfter the Retry-After header
@@ -106,6 +116,41 @@ final class OtlpResponses {
                 outcome, Integer.toString(status), summary + remedy + askedToWait(retryAfterNanos), retryAfterNanos, 0);
     }
 
+    static boolean hasGrpcStatus(Headers headersOrTrailers) {
+        return !grpcStatus(headersOrTrailers).isEmpty();
+    }
+
+    static boolean hasGrpcError(Headers headersOrTrailers) {
+        return hasGrpcStatus(headersOrTrailers) && grpcCode(headersOrTrailers) != OK;
+    }
+
+    /**
+     * Returns the result for the gRPC error in a response's headers or trailers.
+     *
+     * @param gzip whether the request was compressed
+     */
+    static ExportResult grpcError(Headers headersOrTrailers, boolean gzip, KnownSecrets secrets) {
+        int code = grpcCode(headersOrTrailers);
+        ExportResult result = grpc(
+                code,
+                secrets.hidden(grpcMessage(headersOrTrailers.get("grpc-message"))),
+                headersOrTrailers.get("grpc-status-details-bin"));
+        return gzip && code == UNIMPLEMENTED ? result.withDetail(result.detail() + CHECK_COMPRESSION) : result;
+    }
+
+    private static int grpcCode(Headers headersOrTrailers) {
+        try {
+            return Integer.parseInt(grpcStatus(headersOrTrailers));
+        } catch (NumberFormatException e) {
+            return UNKNOWN;
+        }
+    }
+
+    private static String grpcStatus(Headers headersOrTrailers) {
+        return Objects.requireNonNullElse(headersOrTrailers.get("grpc-status"), "")
+                .strip();
+    }
+
     /**
      * Returns the result for a gRPC status other than OK.
      *
@@ -116,6 +161,9 @@ final class OtlpResponses {
     static ExportResult grpc(int code, String message, @Nullable String details) {
         String name = code >= 0 && code < GRPC_NAMES.length ? GRPC_NAMES[code] : "code " + code;
         String summary = "gRPC " + name + (message.isEmpty() ? "" : ": " + message);
+        if (code == UNKNOWN && message.equalsIgnoreCase(ENVOY_TOO_LARGE)) {
+            return ExportResult.of(ExportResult.Outcome.TOO_LARGE, name, summary);
+        }
         ExportResult.Outcome outcome;
         String remedy = "";
         long retryAfterNanos = ExportResult.NO_RETRY_AFTER;
