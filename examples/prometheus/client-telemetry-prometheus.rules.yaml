@@ -52,6 +52,17 @@ groups:
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendunreachable
           summary: Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} cannot deliver client metrics to a backend
+      - alert: ClientTelemetryBackendRejectingPoints
+        expr: |-
+          sum by (kafka_cluster_id, kafka_node_id) (rate(otel_sdk_exporter_metric_data_point_exported_total{client_telemetry_exporter="otlp",error_type="rejected"}[10m]))
+          / sum by (kafka_cluster_id, kafka_node_id) (rate(otel_sdk_exporter_metric_data_point_exported_total{client_telemetry_exporter="otlp"}[10m])) > 0.01
+        for: 20m
+        labels:
+          alert_source: kafka-client-telemetry
+          severity: warning
+        annotations:
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendrejectingpoints
+          summary: The backend is rejecting {{ $value | humanizePercentage }} of the data points from broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }}
       - alert: ClientTelemetryBrokerSilent
         expr: |-
           group by (kafka_cluster_id, kafka_node_id) (last_over_time(client_telemetry_plugin_exports_total[1h]))

@@ -49,6 +49,17 @@ groups:
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendunreachable
           summary: Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} cannot deliver client metrics to a backend
+      - alert: ClientTelemetryBackendRejectingPoints
+        expr: |-
+          sum by (kafka\.cluster\.id, kafka\.node\.id) (rate({"otel.sdk.exporter.metric_data_point.exported","client_telemetry.exporter"="otlp","error.type"="rejected"}[10m]))
+          / sum by (kafka\.cluster\.id, kafka\.node\.id) (rate({"otel.sdk.exporter.metric_data_point.exported","client_telemetry.exporter"="otlp"}[10m])) > 0.01
+        for: 20m
+        labels:
+          alert_source: kafka-client-telemetry
+          severity: warning
+        annotations:
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendrejectingpoints
+          summary: The backend is rejecting {{ $value | humanizePercentage }} of the data points from broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }}
       - alert: ClientTelemetryBrokerSilent
         expr: |-
           group by (kafka\.cluster\.id, kafka\.node\.id) (last_over_time({"client_telemetry.plugin.exports"}[1h]))

@@ -89,6 +89,28 @@ tests:
               client_telemetry_exporter: 'otlp'
             exp_annotations:
               summary: 'Broker 1 of cluster c cannot deliver client metrics to a backend'
+  - name: ClientTelemetryBackendRejectingPoints
+    interval: 1m
+    input_series:
+      - series: 'otel_sdk_exporter_metric_data_point_exported_total{kafka_cluster_id="c",kafka_node_id="1",client_telemetry_exporter="otlp",error_type="rejected"}'
+        values: '0+25x30'
+      - series: 'otel_sdk_exporter_metric_data_point_exported_total{kafka_cluster_id="c",kafka_node_id="1",client_telemetry_exporter="otlp"}'
+        values: '0+75x30'
+      # This gateway stays below the threshold. In Micrometer, its accepted points also have an error type.
+      - series: 'otel_sdk_exporter_metric_data_point_exported_total{gateway="g",client_telemetry_exporter="otlp",error_type="rejected"}'
+        values: '0+1x30'
+      - series: 'otel_sdk_exporter_metric_data_point_exported_total{gateway="g",client_telemetry_exporter="otlp",error_type="none"}'
+        values: '0+999x30'
+      # This series comes from the SDK of another application.
+      - series: 'otel_sdk_exporter_metric_data_point_exported_total{job="checkout",error_type="rejected"}'
+        values: '0+100x30'
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: ClientTelemetryBackendRejectingPoints
+        exp_alerts:
+          - exp_labels: {alert_source: kafka-client-telemetry, severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
+            exp_annotations:
+              summary: 'The backend is rejecting 25% of the data points from broker 1 of cluster c'
   - name: ClientTelemetryBrokerSilent
     interval: 1m
     input_series:

@@ -101,7 +101,8 @@ enum Naming {
             "client_telemetry.push.received",
             "client_telemetry.push.size",
             "client_telemetry.snapshot.dropped",
-            "client_telemetry.state.dropped");
+            "client_telemetry.state.dropped",
+            "otel.sdk.exporter.metric_data_point.exported");
 
     private final String directory;
 

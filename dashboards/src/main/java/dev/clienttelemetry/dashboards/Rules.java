@@ -61,6 +61,19 @@ final class Rules {
                     "min by (kafka.cluster.id, kafka.node.id, client_telemetry.exporter)"
                             + " (@client_telemetry.backend.reachable) == 0"),
             Rule.alert(
+                    "ClientTelemetryBackendRejectingPoints",
+                    "warning",
+                    "20m",
+                    "The backend is rejecting {{ $value | humanizePercentage }} of the data points from broker"
+                            + " {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }}",
+                    // Other applications' SDKs also export this metric, but without the label of the exporter.
+                    // The window spans two of Kafka's default push intervals.
+                    """
+                    sum by (kafka.cluster.id, kafka.node.id)
+                      (rate(@otel.sdk.exporter.metric_data_point.exported{client_telemetry.exporter="otlp",error.type="rejected"}[10m]))
+                    / sum by (kafka.cluster.id, kafka.node.id)
+                      (rate(@otel.sdk.exporter.metric_data_point.exported{client_telemetry.exporter="otlp"}[10m])) > 0.01"""),
+            Rule.alert(
                     "ClientTelemetryBrokerSilent",
                     "critical",
                     "0m",

@@ -279,6 +279,7 @@ class DashboardsIT {
         for (String quiet : List.of(
                 "PushesDropped",
                 "BackendUnreachable",
+                "BackendRejectingPoints",
                 "BrokerSilent",
                 "BufferFull",
                 "StateNearlyFull",

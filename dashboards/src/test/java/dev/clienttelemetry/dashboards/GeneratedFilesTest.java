@@ -135,7 +135,7 @@ class GeneratedFilesTest {
         expressions()
                 .flatMap(expression -> matches("@([a-z0-9_.]+)", expression))
                 .forEach(name -> {
-                    if (name.startsWith("client_telemetry.")) {
+                    if (name.startsWith("client_telemetry.") || name.startsWith("otel.sdk.")) {
                         assertThat(documented).as(name).contains("`" + name + "`");
                         // A histogram has a line for its count too.
                         Stream<String> names = matches(

@@ -6,22 +6,17 @@ package dev.clienttelemetry.pipeline;
 
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.clienttelemetry.pipeline.RestartingFleet.Metrics;
 import dev.clienttelemetry.pipeline.RestartingFleet.Schedule;
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
@@ -36,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 class ClientAlertsTest {
-    private static final Path RULES = Path.of("../examples/prometheus/client-telemetry-prometheus.rules.yaml");
     private static final Duration DURATION = Duration.ofHours(2);
 
     /** An alert can depend on where a client's pushes fall in the brokers' interval, so each kind has several applications. */
@@ -84,14 +78,13 @@ class ClientAlertsTest {
             }
         }
 
-        Path test = writeRuleTest(directory, fleet.run(DURATION));
+        List<ReceivedPoint> points = fleet.run(DURATION);
 
-        Process promtool = new ProcessBuilder(
-                        Prometheus.binaries().resolve("promtool").toString(), "test", "rules", test.toString())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(promtool.waitFor()).as(output).isZero();
+        Promtool.assertRules(
+                directory,
+                ofSeconds(1),
+                inputSeries(points),
+                KINDS.stream().map(ClientAlertsTest::expectation).toList());
     }
 
     /** The client is back within 30 s. */
@@ -124,25 +117,6 @@ class ClientAlertsTest {
                 "producer.produce.throttle.time.avg", throttleMs);
     }
 
-    /** Writes a unit test for promtool, which reads JSON as YAML. */
-    private static Path writeRuleTest(Path directory, List<ReceivedPoint> points) throws IOException {
-        Map<String, ?> test = Map.of(
-                "interval", "1s",
-                "input_series", inputSeries(points),
-                "promql_expr_test",
-                        KINDS.stream().map(ClientAlertsTest::expectation).toList());
-        Path file = directory.resolve("rules.test.json");
-        new ObjectMapper()
-                .writeValue(
-                        file.toFile(),
-                        Map.of(
-                                "rule_files", List.of(RULES.toAbsolutePath().toString()),
-                                "evaluation_interval", "1m",
-                                "group_eval_order", List.of("client_telemetry_recorded", "client_telemetry_clients"),
-                                "tests", List.of(test)));
-        return file;
-    }
-
     /** Counts the applications for which each alert has fired at any time. The name of a kind is its principal. */
     private static Map<String, ?> expectation(Kind kind) {
         String query = "count by (alertname) (last_over_time(ALERTS{alertstate='firing',principal='%s'}[1d]))";
@@ -156,18 +130,9 @@ class ClientAlertsTest {
     }
 
     private static List<Map<String, String>> inputSeries(List<ReceivedPoint> points) {
-        return points.stream().collect(Collectors.groupingBy(ClientAlertsTest::series)).entrySet().stream()
+        return points.stream().collect(Collectors.groupingBy(Promtool::series)).entrySet().stream()
                 .map(series -> Map.of("series", series.getKey(), "values", values(series.getValue())))
                 .toList();
-    }
-
-    /** Returns the name and labels that Prometheus gives to a point if it promotes the resource attributes. */
-    private static String series(ReceivedPoint point) {
-        Map<String, String> labels = new TreeMap<>(point.resource());
-        labels.putAll(point.attributes());
-        return labels.entrySet().stream()
-                .map(label -> label.getKey().replace('.', '_') + "='" + label.getValue() + "'")
-                .collect(Collectors.joining(",", point.name().replace('.', '_') + "{", "}"));
     }
 
     /** Returns one value for each second, where {@code _xN} stands for N seconds without a sample. */

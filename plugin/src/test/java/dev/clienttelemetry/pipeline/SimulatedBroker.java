@@ -11,6 +11,7 @@ import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -27,19 +28,32 @@ final class SimulatedBroker {
 
     /** Starts the pipeline without its threads. The backend must answer at once. */
     SimulatedBroker(String nodeId, Temporality temporality, HostClock clock, Exporter backend) {
-        ClientTelemetryConfig config = new ClientTelemetryConfig(Map.of(
-                "otel.exporter.otlp.metrics.temporality.preference",
-                temporality.name(),
-                "client.telemetry.buffer.max.bytes",
-                BUFFER_BYTES));
+        this(
+                nodeId,
+                Map.of(
+                        "otel.exporter.otlp.metrics.temporality.preference",
+                        temporality.name(),
+                        "client.telemetry.buffer.max.bytes",
+                        BUFFER_BYTES),
+                clock,
+                List.of(backend));
+    }
+
+    /** Starts the pipeline with the given settings. One of the backends must have the name {@code otlp}. */
+    SimulatedBroker(String nodeId, Map<String, ?> settings, HostClock clock, List<Exporter> backends) {
+        ClientTelemetryConfig config = new ClientTelemetryConfig(settings);
         Random jitter = new Random(clock.nanos());
-        pipeline = Pipeline.create(config, false, (ignored, otel) -> List.of(backend), clock, jitter::nextDouble);
+        pipeline = Pipeline.create(config, false, (ignored, otel) -> backends, clock, jitter::nextDouble);
         pipeline.assemble(nodeId, "cluster");
         otlp = pipeline.metrics().exporter("otlp");
     }
 
     void accept(long id, Client client, int pushIntervalMs, boolean terminating, byte[] payload) {
         pipeline.accept(new TestPush(new Uuid(1, id), client, terminating, pushIntervalMs, ByteBuffer.wrap(payload)));
+    }
+
+    TelemetryMetrics metrics() {
+        return pipeline.metrics();
     }
 
     /** Does all the work that is due. */
