@@ -31,9 +31,9 @@ subscriptions:
       client_software_name: apache-kafka-java
       client_software_version: (3\.[79]\.([2-9]|1\d)|4\.0\.[1-9]|[48]\.[1-9]|[569]\.|\d\d).*
 
-  # The Java versions that need zstd. This is safe behind the gateway, or if each of these applications has zstd-jni on its class
-  # path and a java.io.tmpdir that is writable and not mounted with noexec. It applies to every application of these versions in the
-  # cluster, so add a client_id selector for those that you have checked.
+  # The Java versions that need zstd. They avoid the zstd failure behind the gateway, or with zstd-jni on the class path and a
+  # java.io.tmpdir that is writable and not mounted with noexec. The other hazards in installation.md still apply. This subscription
+  # matches every application of these versions in the cluster, so add a client_id selector for those that you have checked.
   #- name: java-with-zstd
   #  metrics:
   #    - org.apache.kafka.app.info.start.
