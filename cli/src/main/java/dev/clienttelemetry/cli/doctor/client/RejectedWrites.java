@@ -41,8 +41,8 @@ final class RejectedWrites implements Check {
             "Search the brokers' kafka-authorizer.log for 'is Denied', which gives the principal, its host and the"
                     + " resource. If that client should have access, add the ACL with kafka-acls.sh.";
     private static final String REQUEST_LOG =
-            " To find the producer, check the applications' logs, or briefly set the brokers' logger"
-                    + " kafka.request.logger to DEBUG and search kafka-request.log.";
+            " To find the producer, check the applications' logs, or briefly enable the brokers' request log as"
+                    + " troubleshooting.md describes. That log can contain credentials.";
 
     @Override
     public void examine(Examination examination) {
