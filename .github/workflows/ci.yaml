@@ -18,7 +18,7 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git maven npm openjdk-17-jdk-headless procps xz-utils
+          apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git jq maven npm openjdk-17-jdk-headless procps xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
