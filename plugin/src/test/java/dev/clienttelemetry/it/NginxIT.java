@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Exports through a real nginx that reports its errors with a 2xx status and a gRPC status. */
 @Tag("extended")
 class NginxIT {
-    /** The backlog is about 3 MB, so that the batches outgrow the limit even if the backend is slow. */
+    /** The backlog is about 1.7 MB, so that the batches outgrow the limit even if the backend is slow. */
     private static final int PUSHES = 150;
 
     private static final String SIZE_LIMIT = "client_max_body_size 256k;";
