@@ -9,6 +9,7 @@ import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.regex.Pattern;
 import okhttp3.Response;
 import okio.Buffer;
 import okio.BufferedSource;
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class ResponseMessage {
     /** The limit before and after decompression. */
     private static final int MAX_BYTES = 256 * 1024;
+
+    /** Any other Content-Encoding is ignored, because some servers put their charset there. */
+    private static final Pattern COMPRESSIONS =
+            Pattern.compile("gzip|deflate|compress|br|zstd|snappy", Pattern.CASE_INSENSITIVE);
 
     private static final String TOO_LONG = "is longer than " + MAX_BYTES / 1024 + " KiB";
     private static final String TRUNCATED = "is truncated";
@@ -44,7 +49,11 @@ final class ResponseMessage {
      */
     static ResponseMessage ofHttp(Response response, KnownSecrets secrets) throws InterruptedIOException {
         try {
-            return bounded(response.body().source()).decoded(response.header("content-encoding"), secrets);
+            ResponseMessage message = bounded(response.body().source());
+            String encoding = response.header("content-encoding");
+            return encoding != null && COMPRESSIONS.matcher(encoding).find()
+                    ? message.decoded(encoding, secrets)
+                    : message;
         } catch (InterruptedIOException timeout) {
             throw timeout;
         } catch (IOException e) {

@@ -85,6 +85,17 @@ class ResponseMessageTest {
                 .isEqualTo(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "none", "binary"})
+    void aContentEncodingThatIsNoCompressionIsIgnored(String encoding) throws IOException {
+        MockResponse.Builder text =
+                success(HTTP_PROTOBUF, encoding, "OK".getBytes(UTF_8)).setHeader("content-type", "text/plain");
+
+        assertThat(resultOf(HTTP_PROTOBUF, success(HTTP_PROTOBUF, encoding, REJECTION)))
+                .isEqualTo(ExportResult.accepted(3, "too old"));
+        assertThat(resultOf(HTTP_PROTOBUF, text).outcome()).isEqualTo(Outcome.ACCEPTED);
+    }
+
     static Stream<Arguments> unreadableMessages() throws IOException {
         byte[] tooLong = rejectionOfLength(LIMIT + 1);
         byte[] compressedTooLong = gzip(tooLong);
@@ -175,8 +186,8 @@ class ResponseMessageTest {
         assertThat(resultOf(protocol, success(protocol, "gzip", gzip(rejection("S3cret-key is full"))), header))
                 .isEqualTo(ExportResult.accepted(3, "(hidden) is full"));
         assertWarning(
-                resultOf(protocol, success(protocol, "S3cret-key", REJECTION), header),
-                "has the unsupported encoding '(hidden)'");
+                resultOf(protocol, success(protocol, "zstd, S3cret-key", REJECTION), header),
+                "has the unsupported encoding 'zstd, (hidden)'");
     }
 
     private static void assertWarning(ExportResult result, String defect) {
