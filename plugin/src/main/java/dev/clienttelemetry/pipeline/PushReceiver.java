@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles a push on the request thread: it admits, copies and checks the push, and adds it to the intake. Thread-safe,
- * and never blocks.
+ * Handles a push on the request thread: it admits, copies and checks the push, and adds it to the intake. Thread-safe.
+ * It does no I/O, but takes a short lock to register a client instance, or to evict pushes under overload.
  */
 final class PushReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(PushReceiver.class);

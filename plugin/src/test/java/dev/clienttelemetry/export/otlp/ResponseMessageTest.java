@@ -7,6 +7,7 @@ package dev.clienttelemetry.export.otlp;
 import static dev.clienttelemetry.export.otlp.CannedEndpoint.resultOf;
 import static dev.clienttelemetry.export.otlp.OtlpProtocol.GRPC;
 import static dev.clienttelemetry.export.otlp.OtlpProtocol.HTTP_PROTOBUF;
+import static dev.clienttelemetry.testing.client.RawClient.gzip;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,15 +15,12 @@ import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsPartialSuccess;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import mockwebserver3.MockResponse;
 import mockwebserver3.SocketEffect;
 import okhttp3.Headers;
@@ -225,14 +223,6 @@ class ResponseMessageTest {
     private static byte[] rejectionOfLength(int length) {
         int overhead = rejection("x".repeat(length)).length - length;
         return rejection("x".repeat(length - overhead));
-    }
-
-    private static byte[] gzip(byte[] bytes) throws IOException {
-        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(compressed)) {
-            out.write(bytes);
-        }
-        return compressed.toByteArray();
     }
 
     private static byte[] truncated(byte[] bytes) {
