@@ -44,6 +44,7 @@ services:
       KAFKA_OTEL_METRIC_EXPORT_INTERVAL: 5000
 
       # A single KRaft node. Containers connect to the listener DOCKER, and programs on your machine to HOST.
+      # Do not copy this id. Clusters with the same id mix their series in a shared backend.
       CLUSTER_ID: Y2xpZW50LXRlbGVtZXRyeQ
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller

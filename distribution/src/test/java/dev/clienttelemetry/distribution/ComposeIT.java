@@ -58,11 +58,21 @@ class ComposeIT {
         String variables = recipe(PAGES.resolve("installation.md"), "compose");
         String settings = recipe(README, "broker-settings").replace(Operator.KAFKA + "/config", CONFIG_MOUNT);
 
-        assertThat(settings.strip().lines()).allSatisfy(line -> {
-            String[] setting = line.strip().split("=", 2);
-            String name = "KAFKA_" + setting[0].toUpperCase(Locale.ROOT).replace('.', '_');
-            assertThat(variables).contains(name + ": " + setting[1] + "\n");
-        });
+        assertThat(settings.strip().lines())
+                .allSatisfy(setting -> assertThat(variables).contains(asVariable(setting) + "\n"));
+    }
+
+    @Test
+    void theInstallationDocsHaveTheLabelOfAClusterAsAVariable() throws IOException {
+        Path installation = PAGES.resolve("installation.md");
+
+        assertThat(recipe(installation, "cluster-variable"))
+                .isEqualTo(asVariable(recipe(installation, "cluster-label")));
+    }
+
+    private static String asVariable(String setting) {
+        String[] keyAndValue = setting.strip().split("=", 2);
+        return "KAFKA_" + keyAndValue[0].toUpperCase(Locale.ROOT).replace('.', '_') + ": " + keyAndValue[1];
     }
 
     /** If a file is mounted alone, the container keeps the old file after an editor has replaced it. */

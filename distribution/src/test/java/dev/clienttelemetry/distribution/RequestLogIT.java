@@ -11,8 +11,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -23,6 +25,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,54 +36,100 @@ class RequestLogIT {
     private static final Path TROUBLESHOOTING = Path.of("../src/site/markdown/troubleshooting.md");
     private static final String TOPIC = "clicks";
 
+    /** The tests' brokers log to standard output, whereas Kafka's own configuration gives this logger a file. */
+    private static final String LOG_FILE = """
+            appender.requests.type=File
+            appender.requests.name=requests
+            appender.requests.fileName=%s
+            appender.requests.layout.type=PatternLayout
+            appender.requests.layout.pattern=[%%d] %%p %%m (%%c)%%n
+            logger.requests.name=kafka.request.logger
+            logger.requests.level=WARN
+            logger.requests.additivity=false
+            logger.requests.appenderRef.requests.ref=requests
+            """;
+
+    private KafkaCluster cluster;
+    private Path home;
+    private Path log;
+
+    @BeforeEach
+    void startBroker() throws IOException {
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion()).build();
+        home = cluster.node(1).directory();
+        log = home.resolve("logs/kafka-request.log");
+        Files.writeString(home.resolve("log4j2.properties"), LOG_FILE.formatted(log), StandardOpenOption.APPEND);
+        Operator.addScript(home, "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
+        cluster.start();
+    }
+
+    @AfterEach
+    void stopBroker() {
+        cluster.close();
+    }
+
     @Test
-    void theRecipeListsOnlyProducersWithoutAcknowledgementsAndCleansUp() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
-                        .start();
-                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
-            Path home = cluster.node(1).directory();
-            Operator.addScript(home, "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
+    void theRecipeMeasuresTheLogListsOnlyProducersWithoutAcknowledgementsAndCleansUp() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             Uuid topicId = admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1)))
                     .topicId(TOPIC)
                     .get();
-            String[] enableAndDisable = recipe(TROUBLESHOOTING, "log-requests")
-                    .replace("localhost:9092", cluster.bootstrapServers())
-                    .split("sleep 60", -1);
 
-            run(home, enableAndDisable[0]);
-            produceUntilLogged(cluster, "checkout", "-1");
-            produceUntilLogged(cluster, "billing", "1");
-            produceUntilLogged(cluster, "clicks, \"web\"", "0");
-            run(home, enableAndDisable[1]);
-            // The tests' brokers log to standard output. Store that log as if Kafka had rotated it.
-            Path logs = Files.createDirectories(home.resolve("logs"));
-            Path rotated = Files.writeString(
-                    logs.resolve("kafka-request.log.2026-01-01-00"),
-                    cluster.node(1).log());
-            Path current = Files.writeString(logs.resolve("kafka-request.log"), "a later request\n");
-            String producers = run(home, recipe(TROUBLESHOOTING, "list-producers"));
-            run(home, recipe(TROUBLESHOOTING, "delete-request-log"));
+            assertThat(follow("free-space")).hasLineCount(2);
 
-            assertThat(producers)
-                    .hasLineCount(1)
-                    .startsWith("[\"clicks, \\\"web\\\"\",\"apache-kafka-java\",")
-                    .endsWith("\"User:ANONYMOUS\",\"127.0.0.1\",\"" + topicId + "\"]\n");
+            logRequestsOf(Map.of("checkout", "-1", "billing", "1", "clicks, \"web\"", "0"));
+            Path rotated = rotateLog();
+            assertThat(follow("log-size"))
+                    .contains("logs/kafka-request.log\n", "logs/" + rotated.getFileName() + "\n")
+                    .hasLineCount(3);
+
+            logRequestsOf(Map.of("nightly-job", "0"));
+            assertThat(follow("list-producers").lines())
+                    .satisfiesExactly(
+                            line -> assertThat(line).startsWith("[\"clicks, \\\"web\\\"\",\"apache-kafka-java\","),
+                            line -> assertThat(line).startsWith("[\"nightly-job\",\"apache-kafka-java\","))
+                    .allMatch(line -> line.endsWith("\"User:ANONYMOUS\",\"127.0.0.1\",\"" + topicId + "\"]"));
+
+            follow("delete-request-log");
             assertThat(loggers(admin).get("kafka.request.logger").value()).isEqualTo("WARN");
-            assertThat(current).isEmptyFile();
+            assertThat(log).isEmptyFile();
             assertThat(rotated).doesNotExist();
         }
     }
 
-    private static void produceUntilLogged(KafkaCluster cluster, String clientId, String acks) {
+    private String follow(String step) throws Exception {
+        return run(home, recipe(TROUBLESHOOTING, step));
+    }
+
+    /** Follows the step that logs the requests, and runs producers in place of its ten seconds of sleep. */
+    private void logRequestsOf(Map<String, String> acksByClientId) throws Exception {
+        String[] enableAndDisable = recipe(TROUBLESHOOTING, "log-requests")
+                .replace("localhost:9092", cluster.bootstrapServers())
+                .split("sleep 10\n", -1);
+        assertThat(enableAndDisable).hasSize(2);
+
+        run(home, enableAndDisable[0]);
+        acksByClientId.forEach(this::produceUntilLogged);
+        run(home, enableAndDisable[1]);
+    }
+
+    private void produceUntilLogged(String clientId, String acks) {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", cluster.bootstrapServers(), "client.id", clientId, "acks", acks);
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             await().until(() -> {
                 producer.send(new ProducerRecord<>(TOPIC, "click")).get();
-                return cluster.node(1).log().contains("\"acks\":" + acks + ",");
+                return Files.readString(log).contains("\"acks\":" + acks + ",");
             });
         }
+    }
+
+    /** Moves the entries to another file, as Kafka does every hour. */
+    private Path rotateLog() throws IOException {
+        Path rotated = Files.copy(log, log.resolveSibling("kafka-request.log.2026-01-01-00"));
+        Files.write(log, new byte[0]);
+        return rotated;
     }
 
     private static Config loggers(Admin admin) throws Exception {

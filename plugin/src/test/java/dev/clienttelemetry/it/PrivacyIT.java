@@ -9,11 +9,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
-import dev.clienttelemetry.testing.product.Recipe;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringReader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,7 +19,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -88,9 +85,7 @@ class PrivacyIT {
     }
 
     private static BrokerWithPlugin.Builder withRecipe(int port) throws IOException {
-        Properties recipe = new Properties();
-        recipe.load(new StringReader(Recipe.read("data.md", "privacy")));
-        BrokerWithPlugin.Builder builder = BrokerWithPlugin.builder()
+        return BrokerWithPlugin.builder()
                 .interval(null)
                 .cluster(cluster -> cluster.listener(OPEN, "PLAINTEXT").listener("CLIENTS", "SASL_PLAINTEXT"))
                 .property("sasl.enabled.mechanisms", "PLAIN")
@@ -101,9 +96,8 @@ class PrivacyIT {
                 .property("client.telemetry.static.labels", "env=prod")
                 .property("client.telemetry.prometheus.port", String.valueOf(port))
                 .property("client.telemetry.topic.partitions", "1")
-                .property("client.telemetry.topic.replication.factor", "1");
-        recipe.stringPropertyNames().forEach(key -> builder.property(key, recipe.getProperty(key)));
-        return builder;
+                .property("client.telemetry.topic.replication.factor", "1")
+                .recipe("data.md", "privacy");
     }
 
     private static void limitUser(BrokerWithPlugin broker) throws Exception {

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 
 /** An nginx process in front of an OTLP receiver. It serves both protocols on one port. */
 public final class Nginx implements AutoCloseable {
-    /** Reports errors as the ingress controllers that are based on nginx do on a gRPC route. */
+    /** Reports errors as NGINX Gateway Fabric and F5's NGINX Ingress Controller do on a gRPC route. */
     public static final String GRPC_ERROR_PAGES =
             errorPage(502, 204, 14, "unavailable") + errorPage(413, 204, 8, "resource exhausted");
 

@@ -136,6 +136,7 @@ public final class KafkaCluster implements AutoCloseable {
         private final List<Path> jars = new ArrayList<>();
         private final List<String> removedJars = new ArrayList<>();
         private Path parent;
+        private String clusterId;
         private String java = JavaProcess.javaCommand();
         private int combined = 1;
         private int brokersOnly;
@@ -160,6 +161,12 @@ public final class KafkaCluster implements AutoCloseable {
             this.combined = 0;
             this.brokersOnly = brokers;
             this.controllersOnly = controllers;
+            return this;
+        }
+
+        /** Sets the cluster id. By default, each cluster gets a random one. */
+        public Builder clusterId(Uuid id) {
+            this.clusterId = id.toString();
             return this;
         }
 
@@ -255,7 +262,7 @@ public final class KafkaCluster implements AutoCloseable {
             Path directory = parent == null
                     ? Files.createTempDirectory("kafka-cluster-")
                     : Files.createTempDirectory(parent, "kafka-cluster-");
-            String clusterId = Uuid.randomUuid().toString();
+            String clusterId = this.clusterId == null ? Uuid.randomUuid().toString() : this.clusterId;
             int count = combined + brokersOnly + controllersOnly;
             Map<Integer, Integer> controllerPorts = new LinkedHashMap<>();
             for (int id = 1; id <= count; id++) {

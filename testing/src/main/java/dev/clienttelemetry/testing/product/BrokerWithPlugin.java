@@ -21,6 +21,7 @@ import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -291,6 +292,14 @@ public final class BrokerWithPlugin implements AutoCloseable {
         /** Sets a property in {@code server.properties}, overriding any value that this builder sets. */
         public Builder property(String key, String value) {
             properties.put(key, value);
+            return this;
+        }
+
+        /** Sets the properties of a {@link Recipe}, which it parses as the broker parses {@code server.properties}. */
+        public Builder recipe(String page, String name) throws IOException {
+            Properties recipe = new Properties();
+            recipe.load(new StringReader(Recipe.read(page, name)));
+            recipe.stringPropertyNames().forEach(key -> property(key, recipe.getProperty(key)));
             return this;
         }
 
