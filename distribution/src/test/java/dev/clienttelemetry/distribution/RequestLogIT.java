@@ -36,6 +36,10 @@ class RequestLogIT {
     private static final Path TROUBLESHOOTING = Path.of("../src/site/markdown/troubleshooting.md");
     private static final String TOPIC = "clicks";
 
+    /** What a full disk or a crash can leave of an entry. */
+    private static final String TRUNCATED_ENTRY =
+            "Completed request:{\"requestHeader\":{\"clientId\":\"cut\"},\"request\":{\"acks\":0,\"timeo\n";
+
     /** The tests' brokers log to standard output, whereas Kafka's own configuration gives this logger a file. */
     private static final String LOG_FILE = """
             appender.requests.type=File
@@ -84,6 +88,7 @@ class RequestLogIT {
                     .hasLineCount(3);
 
             logRequestsOf(Map.of("nightly-job", "0"));
+            Files.writeString(log, TRUNCATED_ENTRY, StandardOpenOption.APPEND);
             assertThat(follow("list-producers").lines())
                     .satisfiesExactly(
                             line -> assertThat(line).startsWith("[\"clicks, \\\"web\\\"\",\"apache-kafka-java\","),
