@@ -223,6 +223,18 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
+    void anInvalidParameterOfTheProviderFailsTheStartup() throws Exception {
+        write("subscriptions: []\n");
+        GatewaySettings.Subscriptions settings = new GatewaySettings.Subscriptions(
+                ClientMetricsConfigProvider.class.getName(), Map.of("poll.ms", "50"), file().toString(), 100);
+
+        assertThatThrownBy(() ->
+                        ActiveSubscriptions.read(settings, IncludedMetrics.DEFAULT, scheduler, timer, clockNanos::get))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageStartingWith("Invalid value 50 for configuration config.providers.<name>.param.poll.ms");
+    }
+
+    @Test
     void theSourceIsReadAgainAfterAJvmError() throws Exception {
         write("a");
         try (ActiveSubscriptions present = ActiveSubscriptions.read(

@@ -8,6 +8,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.convert.ZstdLibrary;
 import dev.clienttelemetry.core.message.ExceptionText;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.Secrets;
 import dev.clienttelemetry.metrics.BrokerClientMetrics;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.pipeline.Pipeline;
@@ -27,9 +29,16 @@ import org.slf4j.LoggerFactory;
  * Kafka passes pushes. Kafka calls {@code configure}, {@code contextChange}, {@code init} and {@code close} in this
  * order, and it calls {@code close} even if {@code configure} failed. A combined broker and controller node has a
  * single reporter, which belongs to the broker.
+ *
+ * <p>Kafka also makes these calls while it applies its dynamic configuration. If one of them throws then, Kafka ignores
+ * all dynamic defaults, including the retention, and can delete records.
  */
 abstract class BrokerReporter implements MetricsReporter {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerReporter.class);
+
+    private static final String DISABLED =
+            "Client telemetry is disabled, because the plugin cannot start: {}. The broker"
+                    + " runs without it. Correct the cause, and restart the broker";
 
     private final BrokerReceiver receiver = new BrokerReceiver();
     private final boolean compressionIsLeftToPlugins;
@@ -42,6 +51,9 @@ abstract class BrokerReporter implements MetricsReporter {
 
     @GuardedBy("this")
     private @Nullable String clusterId;
+
+    @GuardedBy("this")
+    private boolean mayFailStartup;
 
     private volatile @Nullable BrokerClientMetrics brokerMetrics;
 
@@ -59,13 +71,13 @@ abstract class BrokerReporter implements MetricsReporter {
      * Checks the configuration and creates the pipeline. In a process that clients do not push to, such as a
      * controller, it only logs why the reporter is inactive.
      *
-     * @throws ConfigException if a setting is invalid, which prevents the broker from starting. Any other failure only
-     *     disables the reporter
+     * @throws ConfigException if a setting is invalid while the broker is starting, and editing {@code server.properties}
+     *     repairs it. Any other failure only disables the reporter
      */
     @Override
     public final synchronized void configure(Map<String, ?> configs) {
         switch (HostKind.of(configs)) {
-            case BROKER -> runOrDisable(() -> open(new ClientTelemetryConfig(configs)));
+            case BROKER -> configureInBroker(configs);
             case CONTROLLER ->
                 LOG.info("This node is a controller and not a broker. No client pushes metrics to it, so the plugin"
                         + " does not start");
@@ -84,6 +96,16 @@ abstract class BrokerReporter implements MetricsReporter {
         }
     }
 
+    private synchronized void configureInBroker(Map<String, ?> configs) {
+        if (ClientTelemetryConfig.isAddedDynamically(configs)) {
+            LOG.warn("The plugin was added by a dynamic metric.reporters, which is stored in the cluster. Remove the"
+                    + " plugin from that value before you remove its jar. Otherwise Kafka ignores other dynamic"
+                    + " settings too, such as log.retention.ms, and may delete records; see upgrading.md");
+        }
+        mayFailStartup = ClientTelemetryConfig.mayFailStartup(configs);
+        runOrDisable(() -> open(new ClientTelemetryConfig(configs)));
+    }
+
     private synchronized void open(ClientTelemetryConfig config) {
         nodeId = config.nodeId();
         pipeline = Pipeline.create(config, compressionIsLeftToPlugins);
@@ -92,11 +114,6 @@ abstract class BrokerReporter implements MetricsReporter {
         BrokerReceiver.loadClasses();
         receiver.connect(pipeline);
         warnOfJars(BrokerReporter.class.getClassLoader());
-        if (config.isAddedDynamically()) {
-            LOG.warn("The plugin was added by a dynamic metric.reporters, which is stored in the cluster. Remove the"
-                    + " plugin from that value before you remove its jar. Otherwise Kafka ignores other dynamic"
-                    + " settings too, such as log.retention.ms, and may delete records; see upgrading.md");
-        }
         if (zstdFailure != null) {
             LOG.warn(
                     "The pushes of most clients will fail, because {}. Then restart the broker, and the clients whose"
@@ -136,10 +153,7 @@ abstract class BrokerReporter implements MetricsReporter {
 
     @Override
     public final void init(List<KafkaMetric> metrics) {
-        BrokerClientMetrics known = brokerMetrics;
-        if (known != null) {
-            metrics.forEach(known::changed);
-        }
+        runOrDisable(() -> metrics.forEach(this::metricChange));
         start();
     }
 
@@ -201,20 +215,20 @@ abstract class BrokerReporter implements MetricsReporter {
         }
     }
 
-    /**
-     * Runs a startup step, and disables the reporter if the step fails. Only an invalid setting may stop the broker.
-     */
-    private void runOrDisable(Runnable step) {
+    /** Runs a step of starting the plugin, and disables the reporter if the step fails. */
+    private synchronized void runOrDisable(Runnable step) {
         try {
             step.run();
         } catch (ConfigException invalidSetting) {
-            throw invalidSetting;
+            if (mayFailStartup) {
+                throw invalidSetting;
+            }
+            // The message ends with the valid values, so it is not truncated. A stack trace would repeat its secrets.
+            String message = Secrets.hidden(String.valueOf(invalidSetting.getMessage()));
+            LOG.error(DISABLED, Quoted.whole(message.replaceFirst("\\.$", "")));
+            close();
         } catch (RuntimeException | Error e) {
-            LOG.error(
-                    "Client telemetry is disabled, because the plugin cannot start: {}. The broker runs without it."
-                            + " Correct the cause, and restart the broker",
-                    ExceptionText.text(e),
-                    e);
+            LOG.error(DISABLED, ExceptionText.text(e), e);
             close();
         }
     }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.subscription;
 
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.AllowedPaths;
@@ -43,8 +44,9 @@ import org.slf4j.LoggerFactory;
  * name any file, and read the resulting error. The exceptions and log lines of {@code get} therefore give only the path
  * that the caller has passed and a line number, and only a valid subscription file yields values.
  *
- * <p>The broker creates, configures and closes an instance at startup and for every change of a dynamic setting, and
- * both fail if {@code configure} throws. That method therefore never accesses the file system. Thread-safe after
+ * <p>The broker creates, configures and closes an instance at startup and for every change of a dynamic setting. If
+ * {@code configure} threw during such a change, Kafka would ignore all dynamic defaults, including the retention. That
+ * method cannot tell the two cases apart, so it never throws, and never accesses the file system. Thread-safe after
  * {@code configure}.
  */
 public final class ClientMetricsConfigProvider implements ConfigProvider {
@@ -66,18 +68,34 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
     private AllowedPaths allowedPaths = AllowedPaths.ALL;
     private @Nullable Long ttlMs;
     private long pollMs = DEFAULT_POLL_MS;
+    private @Nullable String parameterError;
 
     /** Creates an unconfigured provider. */
     public ClientMetricsConfigProvider() {}
 
     /**
-     * Reads the provider's parameters.
+     * Reads the provider's parameters, but no file. An invalid value or an unknown parameter is logged, and makes every
+     * read fail. The defaults do not take its place, because a misspelt {@code allowed.paths} would then allow every path.
      *
      * @param configs the parameters, without their prefix
-     * @throws ConfigException for an invalid value or an unknown parameter; files are not read
      */
     @Override
     public void configure(Map<String, ?> configs) {
+        try {
+            configureOrThrow(configs);
+            parameterError = null;
+        } catch (RuntimeException e) {
+            parameterError = ExceptionText.text(e);
+            LOG.error(
+                    "Kafka has configured a ClientMetricsConfigProvider with an invalid parameter, so that instance cannot"
+                            + " read any file: {}. Correct the parameter in server.properties, or delete it from the"
+                            + " dynamic configuration if it is stored there",
+                    parameterError);
+        }
+    }
+
+    /** Configures the plugin's or the gateway's own instance, whose creator decides what an invalid parameter causes. */
+    void configureOrThrow(Map<String, ?> configs) {
         rejectUnknown(configs.keySet());
         ttlMs = milliseconds(configs, TTL_MS, 1);
         Long poll = milliseconds(configs, POLL_MS, 100);
@@ -120,7 +138,8 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
      *
      * @param path the file or directory; null and empty give empty data
      * @return the data; empty if the path is not allowed
-     * @throws ConfigException if the files cannot be read or are invalid; the message does not quote them
+     * @throws ConfigException if a parameter is invalid, or if the files cannot be read or are invalid; the message does
+     *     not quote the files
      */
     @Override
     public ConfigData get(String path) {
@@ -133,7 +152,8 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
      * @param path the file or directory; null and empty give empty data
      * @param keys the keys wanted; those that are not supplied are omitted
      * @return the data; empty if the path is not allowed
-     * @throws ConfigException if the files cannot be read or are invalid; the message does not quote them
+     * @throws ConfigException if a parameter is invalid, or if the files cannot be read or are invalid; the message does
+     *     not quote the files
      */
     @Override
     public ConfigData get(String path, Set<String> keys) {
@@ -147,6 +167,9 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
     }
 
     private Map<String, String> read(@Nullable String path) {
+        if (parameterError != null) {
+            throw new ConfigException(parameterError);
+        }
         if (path == null || path.isEmpty()) {
             return Map.of();
         }
@@ -183,6 +206,9 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
 
     /** Reads the bytes of the files at a path that the operator has configured. The exception may name any file. */
     Map<Path, ByteBuffer> files(String path) throws InvalidSourceException {
+        if (parameterError != null) {
+            throw new InvalidSourceException(parameterError);
+        }
         // An absolute path lets the errors say where a relative one leads. Do not resolve symbolic links here, because
         // the links of a mounted ConfigMap point elsewhere after each change.
         Path file = Path.of(path).toAbsolutePath();

@@ -73,7 +73,11 @@ public final class NamedConfigProvider {
         }
         try {
             ConfigProvider provider = instantiate(className);
-            provider.configure(parameters);
+            if (provider instanceof ClientMetricsConfigProvider builtIn) {
+                builtIn.configureOrThrow(parameters);
+            } else {
+                provider.configure(parameters);
+            }
             return provider;
         } catch (ConfigException e) {
             throw new ConfigException(Secrets.hidden(String.valueOf(e.getMessage())));

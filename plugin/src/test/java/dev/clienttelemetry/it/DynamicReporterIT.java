@@ -47,6 +47,7 @@ class DynamicReporterIT {
     private static final String STARTED = "Kafka Client Telemetry ";
     private static final String STOPPED = "Client telemetry has stopped";
     private static final String DYNAMIC = "added by a dynamic metric.reporters";
+    private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
     private static final int TIMES = 20;
 
     private static BrokerWithPlugin broker;
@@ -145,6 +146,9 @@ class DynamicReporterIT {
             await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> broker.node()
                     .log()
                     .contains("Invalid value keep for configuration client.telemetry.nan.gauges"));
+            set(admin, Map.of("log.retention.ms", "2592000000"));
+            await().untilAsserted(() ->
+                    assertThat(inEffect(admin, "log.retention.ms")).isEqualTo("2592000000"));
             setReporters(admin, JMX_REPORTER);
             set(admin, Map.of("client.telemetry.nan.gauges", "drop", "client.telemetry.service.name", "=renamed"));
             setReporters(admin, JMX_REPORTER + "," + BrokerWithPlugin.REPORTER);
@@ -202,9 +206,16 @@ class DynamicReporterIT {
                 .map(config -> new AlterConfigOp(
                         new ConfigEntry(config.getKey(), config.getValue()), AlterConfigOp.OpType.SET))
                 .toList();
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, "1"), changes))
+        admin.incrementalAlterConfigs(Map.of(BROKER, changes)).all().get();
+    }
+
+    private static String inEffect(Admin admin, String key) throws Exception {
+        return admin.describeConfigs(List.of(BROKER))
                 .all()
-                .get();
+                .get()
+                .get(BROKER)
+                .get(key)
+                .value();
     }
 
     private static void awaitCount(String text, int count) {

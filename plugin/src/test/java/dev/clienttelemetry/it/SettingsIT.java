@@ -7,6 +7,7 @@ package dev.clienttelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.clienttelemetry.subscription.ClientMetricsConfigProvider;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
@@ -21,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that an invalid setting stops a real broker, and that the log explains why. Unit tests cover the individual
- * settings.
+ * Checks that an invalid setting in {@code server.properties} stops a real broker, and that the log explains why. Unit
+ * tests cover the individual settings, and {@link StoredSettingsIT} covers the cases in which the broker must run.
  */
 @Tag("extended")
 class SettingsIT {
@@ -37,6 +38,10 @@ class SettingsIT {
                 .jars(BrokerWithPlugin.pluginJar())
                 .property("metric.reporters", REPORTERS)
                 .property("otel.exporter.otlp.endpoint", "http://localhost:4317")
+                .property("config.providers", "telemetry")
+                .property("config.providers.telemetry.class", ClientMetricsConfigProvider.class.getName())
+                .property("client.telemetry.subscriptions.provider", "telemetry")
+                .property("client.telemetry.subscriptions.path", "client-metrics.yaml")
                 .build();
         rightProperties = new HashMap<>(cluster.node(1).properties());
     }
@@ -49,7 +54,7 @@ class SettingsIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             otel.exporter.otlp.endpoint | collector:4317 | otel.exporter.otlp.endpoint
-            metric.reporters | dev.clienttelemetry.reporter.ClientTelemetryReporter,dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter | must name this plugin once
+            config.providers.telemetry.param.poll.ms | 50 | Invalid value 50 for configuration config.providers.<name>.param.poll.ms
             """)
     void anInvalidSettingFailsTheBrokerStartupAndIsNamed(String key, String value, String message) {
         KafkaNode node = cluster.node(1);
@@ -74,8 +79,6 @@ class SettingsIT {
             request.timeout.ms | abc | In client.telemetry.admin.*: Invalid value abc for configuration request.timeout.ms: Not a number
             """)
     void anInvalidAdminClientSettingFailsTheBrokerStartup(String key, String value, String message) {
-        rightProperties.put("client.telemetry.subscriptions.path", "client-metrics.yaml");
-
         anInvalidSettingFailsTheBrokerStartupAndIsNamed("client.telemetry.admin." + key, value, message);
     }
 }

@@ -303,10 +303,13 @@ class ReporterTest {
         never.close();
         never.close();
         ClientTelemetryReporter wrongly = new ClientTelemetryReporter();
+        String name = ClientTelemetryReporter.class.getName();
 
-        assertThatThrownBy(() -> wrongly.configure(Map.of("client.telemetry.batch.linger.ms", "x")))
+        assertThatThrownBy(() ->
+                        wrongly.configure(Map.of("metric.reporters", name, "client.telemetry.batch.linger.ms", "x")))
                 .isInstanceOf(ConfigException.class);
-        assertThatThrownBy(() -> wrongly.configure(Map.of("otel.exporter.otlp.endpoint", "collector:4317")))
+        assertThatThrownBy(() -> wrongly.configure(
+                        Map.of("metric.reporters", name, "otel.exporter.otlp.endpoint", "collector:4317")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("otel.exporter.otlp.endpoint");
         wrongly.init(List.of());

@@ -75,28 +75,64 @@ class ClientMetricsConfigProviderTest {
         assertThat(provider.get(file.toString(), Set.of("names")).data()).isEqualTo(Map.of("names", ""));
     }
 
-    @Test
-    void rejectsWrongParametersOnly() {
-        assertThatThrownBy(() -> provider.configure(Map.of("ttl.ms", "soon")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("config.providers.<name>.param.ttl.ms");
-        assertThatThrownBy(() -> provider.configure(Map.of("poll.ms", "99")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("100");
+    static Stream<Arguments> invalidParameters() {
+        return Stream.of(
+                Arguments.of("ttl.ms", "soon", "config.providers.<name>.param.ttl.ms"),
+                Arguments.of("poll.ms", "99", "must be >= 100"),
+                Arguments.of(
+                        "pol.ms",
+                        "100",
+                        "Unknown parameter config.providers.<name>.param.pol.ms: the nearest known one is"
+                                + " config.providers.<name>.param.poll.ms"),
+                Arguments.of(
+                        "allowed.path", "/x", "the nearest known one is config.providers.<name>.param.allowed.paths"),
+                Arguments.of("directory", "/x", "the known ones are allowed.paths, poll.ms, ttl.ms"),
+                Arguments.of("allowed.paths", "relative", "config.providers.<name>.param.allowed.paths"),
+                Arguments.of("allowed.paths", Named.of("no path", "/a\0b"), "/a"));
     }
 
+    /** Kafka would ignore all dynamic defaults if {@code configure} threw. */
+    @ParameterizedTest
+    @MethodSource("invalidParameters")
+    void anInvalidParameterIsLoggedAndFailsEveryRead(String key, String value, String cause) throws Exception {
+        String file = write("subscriptions: []\n").toString();
+        try (CapturedLog log = new CapturedLog()) {
+            provider.configure(Map.of(key, value));
+
+            for (ThrowingCallable get : List.<ThrowingCallable>of(
+                    () -> provider.get(file), () -> provider.get(file, Set.of("names")), () -> provider.get(""))) {
+                assertThatThrownBy(get).isInstanceOf(ConfigException.class).hasMessageContaining(cause);
+            }
+            assertThatThrownBy(() -> provider.files(file)).hasMessageContaining(cause);
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .startsWith("ERROR")
+                    .contains(cause);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("invalidParameters")
+    void theOwnInstanceOfThePluginOrGatewayIsCheckedAtOnce(String key, String value, String cause) {
+        assertThatThrownBy(() ->
+                        NamedConfigProvider.ofClass("k", provider.getClass().getName(), Map.of(key, value)))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(cause);
+    }
+
+    /** A remote caller can choose the parameters. */
     @Test
-    void anUnknownParameterIsRejectedWithASuggestion() {
-        ClientMetricsConfigProvider provider = new ClientMetricsConfigProvider();
-        assertThatThrownBy(() -> provider.configure(Map.of("pol.ms", "100")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessage("Unknown parameter config.providers.<name>.param.pol.ms: the nearest known one is"
-                        + " config.providers.<name>.param.poll.ms");
-        assertThatThrownBy(() -> provider.configure(Map.of("directory", "/x")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageEndingWith("the known ones are allowed.paths, poll.ms, ttl.ms");
-        assertThatThrownBy(() -> provider.configure(Map.of("allowed.paths", "relative")))
-                .hasMessageContaining("config.providers.<name>.param.allowed.paths");
+    void anInvalidParameterIsLoggedAsOneShortLineWithoutSecrets() {
+        try (CapturedLog log = new CapturedLog()) {
+            provider.configure(Map.of("ttl.ms", "password=s3cr3t \nERROR forged" + "x".repeat(30_000)));
+
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .doesNotContain("s3cr3t", "\n")
+                    .hasSizeLessThan(600);
+        }
     }
 
     static Stream<Arguments> filesWithSecrets() {
@@ -189,7 +225,7 @@ class ClientMetricsConfigProviderTest {
                     ClientMetricsConfigProvider ours = new ClientMetricsConfigProvider()) {
                 Map<String, String> configs = Map.of("allowed.paths", setting);
                 Class<?> refusal = thrown(() -> kafkas.configure(configs));
-                assertThat(thrown(() -> ours.configure(configs))).isEqualTo(refusal);
+                assertThat(thrown(() -> ours.configureOrThrow(configs))).isEqualTo(refusal);
                 if (refusal != null) {
                     continue;
                 }
