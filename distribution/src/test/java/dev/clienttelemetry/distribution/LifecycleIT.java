@@ -35,6 +35,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 class LifecycleIT {
     private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
+    private static final String PROVIDER = "dev.clienttelemetry.subscription.ClientMetricsConfigProvider";
     private static final String RETENTION_MS = Long.toString(Duration.ofDays(30).toMillis());
     private static final TopicPartition KEPT = new TopicPartition("orders", 0);
     private static final TopicPartition EXPIRED = new TopicPartition("orders", 1);
@@ -79,6 +81,7 @@ class LifecycleIT {
             storeTheReporterAndARetention();
             produce(KEPT, Duration.ofDays(10));
             removeTheDynamicReporter();
+            storeAndRemoveTheProvider();
             uninstall();
             broker.restart();
 
@@ -158,6 +161,26 @@ class LifecycleIT {
         follow("delete-dynamic");
         follow("replace-dynamic");
         await().untilAsserted(() -> assertThat(dynamicReporters()).containsExactly(JMX_REPORTER));
+        await().untilAsserted(() -> assertThat(checkSnapshot()).isEqualTo("0"));
+    }
+
+    /** The operator's own provider stays, and so does the list that names both providers. */
+    private void storeAndRemoveTheProvider() throws Exception {
+        List<AlterConfigOp> providers = List.of(
+                set("config.providers", "file,telemetry"),
+                set("config.providers.file.class", FileConfigProvider.class.getName()),
+                set("config.providers.telemetry.class", PROVIDER));
+        try (Admin admin = admin()) {
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), providers))
+                    .all()
+                    .get();
+        }
+        await().untilAsserted(() -> assertThat(checkSnapshot()).matches("[1-9]"));
+        await().untilAsserted(() -> assertThat(follow("describe-dynamic"))
+                .contains("config.providers.telemetry.class=null sensitive=true"));
+        assertThat(follow("find-provider").lines()).containsExactly("config.providers.telemetry.class=" + PROVIDER);
+
+        follow("delete-provider");
         await().untilAsserted(() -> assertThat(checkSnapshot()).isEqualTo("0"));
     }
 
