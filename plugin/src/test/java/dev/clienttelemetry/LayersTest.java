@@ -89,6 +89,17 @@ class LayersTest {
                 .check(PLUGIN);
     }
 
+    /** Malformed input can make these decoders write past their array (CVE-2026-114938). Use Okio's instead. This also checks core. */
+    @Test
+    void nothingUsesTheJdksBasicOrUrlBase64Decoder() {
+        noClasses()
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "a JDK decoder is obtained",
+                        access -> access.getTarget().getFullName().matches("java.util.Base64.get(Url)?Decoder\\(\\)")))
+                .check(PLUGIN);
+    }
+
     @Test
     void thereAreNoCycles() {
         slices().matching(ROOT + ".(*)..").should().beFreeOfCycles().check(PLUGIN);

@@ -6,6 +6,7 @@ package dev.clienttelemetry.gateway;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -41,6 +42,17 @@ class PackageLayersTest {
                         "dev.clienttelemetry.gateway",
                         "dev.clienttelemetry.gateway.kroxylicious",
                         "dev.clienttelemetry.export..")
+                .check(CLASSES);
+    }
+
+    /** Malformed input can make these decoders write past their array (CVE-2026-114938). */
+    @Test
+    void nothingUsesTheJdksBasicOrUrlBase64Decoder() {
+        noClasses()
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "a JDK decoder is obtained",
+                        access -> access.getTarget().getFullName().matches("java.util.Base64.get(Url)?Decoder\\(\\)")))
                 .check(CLASSES);
     }
 

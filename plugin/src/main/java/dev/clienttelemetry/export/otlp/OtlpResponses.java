@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import okhttp3.Headers;
+import okio.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -277,17 +277,14 @@ final class OtlpResponses {
      * delay (1) is a {@code Duration} with seconds (1) and nanos (2).
      */
     static long retryInfoNanos(@Nullable String details) {
-        if (details == null) {
-            return ExportResult.NO_RETRY_AFTER;
-        }
-        byte[] decoded;
-        try {
-            decoded = Base64.getDecoder().decode(details.strip());
-        } catch (IllegalArgumentException e) {
+        // The backend is not trusted, and malformed input can make the JDK's decoder write past its array
+        // (CVE-2026-114938).
+        ByteString decoded = details == null ? null : ByteString.decodeBase64(details.strip());
+        if (decoded == null) {
             return ExportResult.NO_RETRY_AFTER;
         }
         long delay = ExportResult.NO_RETRY_AFTER;
-        ProtoFields status = new ProtoFields(decoded);
+        ProtoFields status = new ProtoFields(decoded.toByteArray());
         while (status.next()) {
             if (status.field() == 3 && status.hasContent()) {
                 delay = Math.max(delay, retryDelayNanos(status.content()));

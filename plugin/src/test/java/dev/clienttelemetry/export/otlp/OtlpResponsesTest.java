@@ -197,6 +197,37 @@ class OtlpResponsesTest {
         assertThat(OtlpResponses.grpc(16, "", info).outcome()).isEqualTo(ENDPOINT_REJECTS);
     }
 
+    /** gRPC requires a receiver to accept both forms. The three lengths need zero, one and two padding characters. */
+    @ParameterizedTest
+    @ValueSource(strings = {"?", "??", "???"})
+    void retryInfoIsHonouredWithAndWithoutPadding(String message) {
+        byte[] status = com.google.rpc.Status.newBuilder()
+                .setMessage("??????>>>>>>" + message)
+                .addDetails(com.google.protobuf.Any.pack(com.google.rpc.RetryInfo.newBuilder()
+                        .setRetryDelay(com.google.protobuf.Duration.newBuilder().setSeconds(3))
+                        .build()))
+                .build()
+                .toByteArray();
+
+        for (Base64.Encoder encoder :
+                List.of(Base64.getEncoder(), Base64.getEncoder().withoutPadding())) {
+            String details = encoder.encodeToString(status);
+            assertThat(details).contains("+", "/");
+            assertThat(OtlpResponses.grpc(14, "", details).retryAfterNanos()).isEqualTo(3_000_000_000L);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"!", "=A", "\u00e9", "\0", ",AAAA"})
+    void detailsThatAreNotBase64GiveNoDelay(String invalid) {
+        String valid = details(com.google.rpc.RetryInfo.getDefaultInstance());
+
+        assertThat(OtlpResponses.retryInfoNanos(valid)).isZero();
+        assertThat(List.of(invalid, invalid + valid, valid + invalid))
+                .allSatisfy(
+                        text -> assertThat(OtlpResponses.retryInfoNanos(text)).isEqualTo(NO_RETRY_AFTER));
+    }
+
     @Test
     void retryInfoIsFoundOnlyWhereItBelongs() {
         com.google.protobuf.Any none = com.google.protobuf.Any.pack(com.google.rpc.RetryInfo.getDefaultInstance());
