@@ -23,6 +23,16 @@ updates:
     groups:
       patches:
         update-types: [patch]
+  - package-ecosystem: docker-compose
+    directory: /examples/compose
+    schedule:
+      interval: weekly
+    ignore:
+      # SECURITY.md explains the choice of this version.
+      - dependency-name: apache/kafka
+      # Grafana 13.2 has moved the Prometheus data source into a plugin.
+      - dependency-name: grafana/grafana
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
   - package-ecosystem: github-actions
     directory: /
     schedule:

@@ -14,7 +14,7 @@ x-build-output: &build-output
     create_host_path: false
 
 x-java: &java
-  image: eclipse-temurin:21.0.12_8-jre-noble
+  image: eclipse-temurin:21.0.13.1_2-jre-noble
   user: "65532"
   depends_on: [kafka]
 
@@ -33,6 +33,9 @@ services:
         source: ../../distribution/target/compose/client-metrics.yaml
         target: /opt/kafka/config/client-metrics.yaml
     environment:
+      # The image's JRE has CVE-2026-114938; see SECURITY.md. If you already set KAFKA_OPTS, append this flag to it.
+      KAFKA_OPTS: -XX:-UseBASE64Intrinsics
+
       # The plugin sends the metrics to Prometheus over OTLP, and writes them to a topic for the console.
       KAFKA_METRIC_REPORTERS: org.apache.kafka.common.metrics.JmxReporter,dev.clienttelemetry.reporter.ClientTelemetryReporter
       KAFKA_OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: http://prometheus:9090/api/v1/otlp/v1/metrics
@@ -105,7 +108,7 @@ services:
       - --behind-proxy
 
   prometheus:
-    image: prom/prometheus:v3.14.0
+    image: prom/prometheus:v3.15.1
     ports: ["127.0.0.1:9090:9090"]
     volumes:
       - ./prometheus.yml:/etc/prometheus/prometheus.yml:ro
@@ -116,7 +119,8 @@ services:
       - --web.enable-otlp-receiver
 
   grafana:
-    image: grafana/grafana:13.1.6
+    # Stay on 13.1, because 13.2 has moved the Prometheus data source into a plugin.
+    image: grafana/grafana:13.1.10
     depends_on: [prometheus]
     ports: ["127.0.0.1:3000:3000"]
     volumes:

@@ -42,6 +42,7 @@ class ComposeIT {
     private static final String APPLICATIONS = "Applications, worst first";
     private static final String CONFIG_MOUNT = "/etc/client-telemetry";
     private static final String ENDPOINT = "KAFKA_OTEL_EXPORTER_OTLP_METRICS_ENDPOINT";
+    private static final String BASE64_WORKAROUND = "-XX:-UseBASE64Intrinsics";
 
     private final List<JavaProcess> processes = new ArrayList<>();
 
@@ -68,6 +69,14 @@ class ComposeIT {
 
         assertThat(recipe(installation, "cluster-variable"))
                 .isEqualTo(asVariable(recipe(installation, "cluster-label")));
+    }
+
+    @Test
+    void theInstallationDocsAndTheStackDisableTheVulnerableBase64Decoder() throws IOException {
+        String variable = "KAFKA_OPTS: " + BASE64_WORKAROUND + "\n";
+
+        assertThat(recipe(PAGES.resolve("installation.md"), "compose")).contains(variable);
+        assertThat(ComposeFile.DIRECTORY.resolve("compose.yaml")).content().contains(variable);
     }
 
     private static String asVariable(String setting) {
@@ -152,6 +161,7 @@ class ComposeIT {
                     .as("the plugin's warnings, of which none is about Kafka's decompression")
                     .contains("the cluster has no authorizer")
                     .doesNotContain("see SECURITY.md");
+            assertThat(broker.out()).as("the JVM's flags").contains(BASE64_WORKAROUND);
 
             await().atMost(Duration.ofMinutes(6))
                     .pollInterval(Duration.ofSeconds(2))
@@ -301,6 +311,9 @@ class ComposeIT {
                         "java",
                         "-Xmx512m",
                         "-Dlog4j2.level=WARN",
+                        "-XX:+PrintCommandLineFlags",
+                        // Kafka's start script passes this variable to the JVM.
+                        environment.get("KAFKA_OPTS"),
                         "-cp",
                         classPath,
                         "kafka.Kafka",
