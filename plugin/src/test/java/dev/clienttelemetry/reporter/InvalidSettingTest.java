@@ -62,6 +62,9 @@ class InvalidSettingTest {
                                 "client.telemetry.subscriptions.path", "client-metrics.yaml",
                                 "client.telemetry.admin.request.timeout.ms", "x")),
                 Arguments.of(
+                        "remove client.telemetry.subscriptions.provider from the file",
+                        Map.of("config.providers", "file", "client.telemetry.subscriptions.provider", "telemetry")),
+                Arguments.of(
                         "param.poll.ms",
                         Map.of(
                                 "config.providers", "telemetry",
