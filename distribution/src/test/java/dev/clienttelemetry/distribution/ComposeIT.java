@@ -305,20 +305,16 @@ class ComposeIT {
         assertThat(setup.exitCode()).as(setup.out() + setup.err()).isZero();
         processes.remove(setup);
 
-        return start(
-                "kafka",
-                List.of(
-                        "java",
-                        "-Xmx512m",
-                        "-Dlog4j2.level=WARN",
-                        "-XX:+PrintCommandLineFlags",
-                        // Kafka's start script passes this variable to the JVM.
-                        environment.get("KAFKA_OPTS"),
-                        "-cp",
-                        classPath,
-                        "kafka.Kafka",
-                        config.resolve("server.properties").toString()),
-                environment);
+        List<String> kafka =
+                new ArrayList<>(List.of("java", "-Xmx512m", "-Dlog4j2.level=WARN", "-XX:+PrintCommandLineFlags"));
+        // Kafka's start script passes the words of this variable to the JVM.
+        kafka.addAll(List.of(environment.get("KAFKA_OPTS").split(" +")));
+        kafka.addAll(List.of(
+                "-cp",
+                classPath,
+                "kafka.Kafka",
+                config.resolve("server.properties").toString()));
+        return start("kafka", kafka, environment);
     }
 
     private JavaProcess start(String name, List<String> command, Map<String, String> environment) throws IOException {
