@@ -86,6 +86,11 @@
             <version>${jackson.version}</version>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <groupId>com.tngtech.archunit</groupId>
+            <artifactId>archunit</artifactId>
+            <scope>provided</scope>
+        </dependency>
     </dependencies>
 
     <build>

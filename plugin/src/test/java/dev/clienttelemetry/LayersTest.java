@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.clienttelemetry.testing.ForbiddenCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -89,15 +90,10 @@ class LayersTest {
                 .check(PLUGIN);
     }
 
-    /** Malformed input can make these decoders write past their array (CVE-2026-114938). Use Okio's instead. This also checks core. */
+    /** This also checks core. */
     @Test
     void nothingUsesTheJdksBasicOrUrlBase64Decoder() {
-        noClasses()
-                .should()
-                .accessTargetWhere(DescribedPredicate.describe(
-                        "a JDK decoder is obtained",
-                        access -> access.getTarget().getFullName().matches("java.util.Base64.get(Url)?Decoder\\(\\)")))
-                .check(PLUGIN);
+        ForbiddenCalls.JDK_BASE64_DECODERS.check(PLUGIN);
     }
 
     @Test

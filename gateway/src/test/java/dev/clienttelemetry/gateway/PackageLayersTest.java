@@ -6,10 +6,10 @@ package dev.clienttelemetry.gateway;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.clienttelemetry.testing.ForbiddenCalls;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,15 +45,9 @@ class PackageLayersTest {
                 .check(CLASSES);
     }
 
-    /** Malformed input can make these decoders write past their array (CVE-2026-114938). */
     @Test
     void nothingUsesTheJdksBasicOrUrlBase64Decoder() {
-        noClasses()
-                .should()
-                .accessTargetWhere(DescribedPredicate.describe(
-                        "a JDK decoder is obtained",
-                        access -> access.getTarget().getFullName().matches("java.util.Base64.get(Url)?Decoder\\(\\)")))
-                .check(CLASSES);
+        ForbiddenCalls.JDK_BASE64_DECODERS.check(CLASSES);
     }
 
     @Test
