@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
+import dev.clienttelemetry.testing.broker.StoredRetention;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import dev.clienttelemetry.testing.client.SimulatedClient;
@@ -27,17 +28,10 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,10 +40,6 @@ import org.junit.jupiter.api.Test;
 class LifecycleIT {
     private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
     private static final String PROVIDER = "dev.clienttelemetry.subscription.ClientMetricsConfigProvider";
-    private static final String RETENTION_MS = Long.toString(Duration.ofDays(30).toMillis());
-    private static final TopicPartition KEPT = new TopicPartition("orders", 0);
-    private static final TopicPartition EXPIRED = new TopicPartition("orders", 1);
-    private static final int RECORDS = 100;
 
     private final Set<String> validTokens = ConcurrentHashMap.newKeySet();
     /** The token with which each push was delivered, by the time of the push. */
@@ -64,8 +54,7 @@ class LifecycleIT {
         KafkaDistribution kafka = KafkaDistribution.ofDefaultVersion();
         try (OtlpReceiver backend = OtlpReceiver.builder().start();
                 KafkaCluster cluster = KafkaCluster.builder(kafka)
-                        .property("log.initial.task.delay.ms", "0")
-                        .property("log.retention.check.interval.ms", "100")
+                        .properties(StoredRetention.PROMPT_DELETION)
                         .property("metadata.log.max.snapshot.interval.ms", "1000")
                         .property("metadata.max.idle.interval.ms", "500")
                         .build()) {
@@ -78,14 +67,16 @@ class LifecycleIT {
 
             install(backend);
             rotateTheToken();
-            storeTheReporterAndARetention();
-            produce(KEPT, Duration.ofDays(10));
+            StoredRetention retention = StoredRetention.store(servers);
+            retention.produceOldRecords();
+            storeTheReporter();
             removeTheDynamicReporter();
             storeAndRemoveTheProvider();
             uninstall();
             broker.restart();
 
-            assertTheRetentionApplies();
+            retention.assertKeeps(0);
+            assertThat(broker.log()).doesNotContain("could not be applied", "Kafka Client Telemetry");
         }
     }
 
@@ -139,19 +130,15 @@ class LifecycleIT {
         return Answer.ACCEPT;
     }
 
-    private void storeTheReporterAndARetention() throws Exception {
+    private void storeTheReporter() throws Exception {
         AlterConfigOp reporters = set("metric.reporters", broker.properties().get("metric.reporters"));
         try (Admin admin = admin()) {
             admin.incrementalAlterConfigs(Map.of(
-                            new ConfigResource(ConfigResource.Type.BROKER, ""),
-                                    List.of(reporters, set("log.retention.ms", RETENTION_MS)),
+                            new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(reporters),
                             new ConfigResource(ConfigResource.Type.BROKER, "1"), List.of(reporters)))
                     .all()
                     .get();
             await().untilAsserted(() -> assertThat(checkSnapshot()).matches("[1-9]"));
-            admin.createTopics(List.of(new NewTopic(KEPT.topic(), 2, (short) 1)))
-                    .all()
-                    .get();
         }
     }
 
@@ -191,23 +178,6 @@ class LifecycleIT {
         assertThat(follow("delete-subscription").lines()).contains("java");
     }
 
-    private void assertTheRetentionApplies() throws Exception {
-        try (Admin admin = admin()) {
-            // Records beyond the dynamic retention show when the broker has enforced it.
-            produce(EXPIRED, Duration.ofDays(40));
-            await().until(() -> offset(admin, EXPIRED, OffsetSpec.earliest()) == RECORDS);
-
-            assertThat(offset(admin, KEPT, OffsetSpec.earliest()))
-                    .as("deleted records")
-                    .isZero();
-            assertThat(offset(admin, KEPT, OffsetSpec.latest())).isEqualTo(RECORDS);
-            ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, KEPT.topic());
-            Config config = admin.describeConfigs(List.of(topic)).all().get().get(topic);
-            assertThat(config.get("retention.ms").value()).isEqualTo(RETENTION_MS);
-        }
-        assertThat(broker.log()).doesNotContain("could not be applied", "Kafka Client Telemetry");
-    }
-
     private List<String> dynamicReporters() throws Exception {
         return Pattern.compile("DYNAMIC_\\w+:metric\\.reporters=(\\S*)[,}]")
                 .matcher(follow("describe-dynamic"))
@@ -234,29 +204,8 @@ class LifecycleIT {
                         .replace(Operator.KAFKA, broker.directory().toString()));
     }
 
-    /** Adds a script that starts one of Kafka's tools, because the test's distribution has only the jars. */
-    private void produce(TopicPartition partition, Duration age) throws Exception {
-        long timestamp = System.currentTimeMillis() - age.toMillis();
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", servers, "linger.ms", "0", "enable.idempotence", "false"),
-                new StringSerializer(),
-                new StringSerializer())) {
-            for (int i = 0; i < RECORDS; i++) {
-                producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), timestamp, "key", "value"))
-                        .get();
-            }
-        }
-    }
-
     private Admin admin() {
         return Admin.create(Map.of("bootstrap.servers", servers));
-    }
-
-    private static long offset(Admin admin, TopicPartition partition, OffsetSpec spec) throws Exception {
-        return admin.listOffsets(Map.of(partition, spec))
-                .partitionResult(partition)
-                .get()
-                .offset();
     }
 
     private static AlterConfigOp set(String key, String value) {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.broker.StoredRetention;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,11 +25,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -50,12 +47,8 @@ class StoredSettingsIT {
     private static final String DISABLED = "Client telemetry is disabled";
     private static final String DYNAMIC = "added by a dynamic metric.reporters";
 
-    private static final String RETENTION_MS = Long.toString(Duration.ofDays(30).toMillis());
-    private static final TopicPartition KEPT = new TopicPartition("orders", 0);
-    private static final TopicPartition EXPIRED = new TopicPartition("orders", 1);
-    private static final int RECORDS = 100;
-
     private BrokerWithPlugin broker;
+    private StoredRetention retention;
 
     @AfterEach
     void stop() {
@@ -103,7 +96,8 @@ class StoredSettingsIT {
             broker.awaitNextPush(producer.clientInstanceId(ARRIVAL));
         }
 
-        await().untilAsserted(() -> assertThat(latestSnapshot()).contains(RECEIVER_REPORTER, RETENTION_MS));
+        await().untilAsserted(
+                        () -> assertThat(latestSnapshot()).contains(RECEIVER_REPORTER, StoredRetention.RETENTION_MS));
         broker.node().properties().remove(REPORTERS);
         broker.node().restart();
         assertTheRetentionApplies();
@@ -145,8 +139,7 @@ class StoredSettingsIT {
     private static BrokerWithPlugin.Builder builder() {
         return BrokerWithPlugin.builder()
                 .interval(null)
-                .property("log.initial.task.delay.ms", "0")
-                .property("log.retention.check.interval.ms", "100");
+                .cluster(cluster -> cluster.properties(StoredRetention.PROMPT_DELETION));
     }
 
     private static BrokerWithPlugin.Builder withProvider(String version) throws IOException {
@@ -172,14 +165,8 @@ class StoredSettingsIT {
         assertThat(logged(DISABLED)).singleElement().asString().contains(" ERROR ", cause);
     }
 
-    /** The broker applies metadata in order, so it has seen the retention by the time that it knows the topic. */
     private void storeTheRetention() throws Exception {
-        store("log.retention.ms", RETENTION_MS);
-        try (Admin admin = broker.admin()) {
-            admin.createTopics(List.of(new NewTopic(KEPT.topic(), 2, (short) 1)))
-                    .all()
-                    .get();
-        }
+        retention = StoredRetention.store(broker.cluster().bootstrapServers());
     }
 
     /**
@@ -187,44 +174,8 @@ class StoredSettingsIT {
      * earlier ones while it starts, just before it applies its dynamic configuration.
      */
     private void assertTheRetentionApplies() throws Exception {
-        long firstKept = produce(KEPT, Duration.ofDays(10));
-        // Records beyond either retention show when the broker has enforced it.
-        long firstExpired = produce(EXPIRED, Duration.ofDays(40));
-        try (Admin admin = broker.admin()) {
-            await().until(() -> startOffset(admin, EXPIRED) == firstExpired + RECORDS);
-
-            assertThat(startOffset(admin, KEPT))
-                    .as("the first record that is kept")
-                    .isLessThanOrEqualTo(firstKept);
-            ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, KEPT.topic());
-            ConfigEntry retention =
-                    admin.describeConfigs(List.of(topic)).all().get().get(topic).get("retention.ms");
-            assertThat(retention.value()).isEqualTo(RETENTION_MS);
-        }
+        retention.assertKeeps(retention.produceOldRecords());
         assertThat(logged("could not be applied")).isEmpty();
-    }
-
-    /** Returns the offset of the first record. */
-    private long produce(TopicPartition partition, Duration age) throws Exception {
-        long timestamp = System.currentTimeMillis() - age.toMillis();
-        ProducerRecord<String, String> record =
-                new ProducerRecord<>(partition.topic(), partition.partition(), timestamp, "key", "value");
-        Map<String, String> settings =
-                Map.of("linger.ms", "0", "enable.idempotence", "false", "enable.metrics.push", "false");
-        try (KafkaProducer<String, String> producer = broker.producer("orders", settings)) {
-            long first = producer.send(record).get().offset();
-            for (int i = 1; i < RECORDS; i++) {
-                producer.send(record).get();
-            }
-            return first;
-        }
-    }
-
-    private static long startOffset(Admin admin, TopicPartition partition) throws Exception {
-        return admin.listOffsets(Map.of(partition, OffsetSpec.earliest()))
-                .partitionResult(partition)
-                .get()
-                .offset();
     }
 
     private void store(String key, String value) throws Exception {
