@@ -121,6 +121,17 @@ class ClientMetricsConfigProviderTest {
                 .hasMessageContaining(cause);
     }
 
+    @Test
+    void anUnknownParameterIsRejectedWithASuggestion() {
+        assertThatThrownBy(() -> provider.configureOrThrow(Map.of("pol.ms", "100")))
+                .isInstanceOf(ConfigException.class)
+                .hasMessage("Unknown parameter config.providers.<name>.param.pol.ms: the nearest known one is"
+                        + " config.providers.<name>.param.poll.ms");
+        assertThatThrownBy(() -> provider.configureOrThrow(Map.of("directory", "/x")))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageEndingWith("the known ones are allowed.paths, poll.ms, ttl.ms");
+    }
+
     /** A remote caller can choose the parameters. */
     @Test
     void anInvalidParameterIsLoggedAsOneShortLineWithoutSecrets() {
