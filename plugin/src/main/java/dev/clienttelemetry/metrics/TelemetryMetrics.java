@@ -112,6 +112,11 @@ public final class TelemetryMetrics {
         return rejections;
     }
 
+    /** Returns whether the host has passed on any push, even one that was empty, dropped or rejected. */
+    public boolean hasReceivedPush() {
+        return counter(Instrument.PUSHES).total() > 0 || rejections.total() > 0;
+    }
+
     /** Returns the counter of client instances that have ended. */
     public ReasonCounter<InstanceEnd> instancesEnded() {
         return instancesEnded;

@@ -187,6 +187,15 @@ final class Exporters {
         }
     }
 
+    /** Drops the pending and all later own metrics of the other exporters, without waiting for their requests. */
+    void dropOwnMetricsExcept(List<Exporter> awaited) {
+        List<DeliveryLoop> others = routes.stream()
+                .filter(route -> !awaited.contains(route.exporter()))
+                .map(Route::ownMetrics)
+                .toList();
+        DeliveryLoop.close(others, Duration.ZERO);
+    }
+
     void flushClientData(Duration timeout) {
         DeliveryLoop.close(routes.stream().map(Route::clients).toList(), timeout);
     }

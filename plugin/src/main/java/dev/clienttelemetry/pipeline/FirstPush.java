@@ -67,9 +67,7 @@ final class FirstPush {
         if (empty == 0) {
             notEmptyNanos = now;
             // Pushes that were rejected or dropped are logged elsewhere.
-            boolean none = metrics.counter(Instrument.PUSHES).total() == 0
-                    && metrics.rejections().total() == 0;
-            if (none && !warnedOfNone && now - startNanos >= WARN_AFTER_NANOS) {
+            if (!metrics.hasReceivedPush() && !warnedOfNone && now - startNanos >= WARN_AFTER_NANOS) {
                 warnedOfNone = true;
                 log.warn("No client has pushed metrics to this broker within ten minutes. Likely causes: (1) No"
                         + " subscription matches; list them with kafka-client-metrics.sh --bootstrap-server"

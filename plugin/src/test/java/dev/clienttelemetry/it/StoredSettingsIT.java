@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that a retention that is stored in the cluster stays in effect although a setting of the plugin is invalid. If
- * the plugin threw while Kafka applies its dynamic configuration, the retention would fall back to seven days.
- * {@code InvalidSettingTest} and {@code ClientMetricsConfigProviderTest} cover the variants.
+ * Checks that the plugin does not keep a retention that is stored in the cluster from taking effect. If the plugin threw
+ * or waited while Kafka applies its dynamic configuration, the retention would fall back to seven days.
+ * {@code InvalidSettingTest}, {@code ClientMetricsConfigProviderTest} and {@code PipelineCloseTest} cover the variants.
  */
 @Tag("extended")
 class StoredSettingsIT {
@@ -134,6 +134,21 @@ class StoredSettingsIT {
         broker.node().restart();
         assertTheRetentionApplies();
         assertTheParameterIsLogged();
+    }
+
+    @Test
+    void aStoredValueWithoutThePluginClosesItAtStartupWithoutARequestToTheBackend() throws Exception {
+        broker = builder().property("otel.metric.export.interval", "1h").start();
+        store(REPORTERS, JMX_REPORTER);
+        storeTheRetention();
+
+        // There is no snapshot with the value yet, so the broker starts the plugin, and then closes it.
+        broker.node().restart();
+
+        assertTheRetentionApplies();
+        assertThat(logged(STARTED)).hasSize(1);
+        assertThat(logged("Client telemetry has stopped; no push was pending")).hasSize(1);
+        assertThat(broker.requests()).isEmpty();
     }
 
     private static BrokerWithPlugin.Builder builder() {

@@ -5,25 +5,30 @@
 package dev.clienttelemetry.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
+import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.delivery.TestExporter;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.testing.client.RecordedPush;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -31,10 +36,13 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /** Tests how the pipeline reports a backend that has been failing, and what closing sends to it. */
 class PipelineCloseTest {
+    private static final int OWN_METRICS_INTERVAL_MS = 100;
+
     private final ManualClock clock = new ManualClock();
     private final Backend failing = new Backend("otlp");
     private final Backend healthy = new Backend("topic");
@@ -78,6 +86,69 @@ class PipelineCloseTest {
         closeWithAPendingPush();
 
         assertThat(failing.sent).contains(ExportItem.Kind.PUSH, ExportItem.Kind.OWN_METRICS);
+    }
+
+    /** Kafka can close the plugin while it starts, and applies a stored retention only afterwards. */
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN, true", "UNKNOWN, false", "UNREACHABLE, true", "UNREACHABLE, false"})
+    void beforeTheFirstPushOnlyAReachableBackendIsTried(Reachability.State state, boolean failingIsFirst) {
+        healthy.answered(Outcome.ACCEPTED, "");
+        if (state == Reachability.State.UNREACHABLE) {
+            failing.answered(Outcome.ACCEPTED, "");
+            failing.answered(Outcome.RETRY, "503");
+        }
+
+        start(failingIsFirst ? List.of(failing, healthy) : List.of(healthy, failing))
+                .close();
+
+        assertThat(failing.sent).isEmpty();
+        assertThat(failing.preparedToClose).as("which may probe the backend").isFalse();
+        assertThat(healthy.sent).containsExactly(ExportItem.Kind.OWN_METRICS);
+        assertThat(healthy.preparedToClose).isTrue();
+    }
+
+    @Test
+    void beforeTheFirstPushAHangingRequestIsCancelledWhileAReachableBackendIsAwaited() {
+        Pipeline pipeline = startWithAHangingRequest();
+        healthy.holdsRequests = true;
+
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(pipeline::close);
+        await().until(() -> snapshots(pipeline, failing, Instrument.SNAPSHOTS_DROPPED) == 2);
+        healthy.acceptTheHeldRequest();
+        closed.join();
+
+        assertThat(snapshots(pipeline, healthy, Instrument.SNAPSHOTS_DELIVERED)).isEqualTo(2);
+    }
+
+    @Test
+    void closingBeforeTheFirstPushLogsNoWarning() {
+        Pipeline pipeline = startWithAHangingRequest();
+
+        try (CapturedLog log = new CapturedLog()) {
+            pipeline.close();
+
+            assertThat(log.lines()).containsExactly("INFO Client telemetry has stopped; no push was pending");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void afterAnyPushABackendThatHasNeverAnsweredIsAwaited(PushKind kind) {
+        failing.holdsRequests = true;
+        Pipeline pipeline = start(List.of(failing));
+        Throwable rejection =
+                catchThrowable(() -> pipeline.accept(TestPush.of(new Uuid(1, 1), "orders", false, kind.payload())));
+        assertThat(rejection != null).isEqualTo(kind == PushKind.MALFORMED);
+
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(pipeline::close);
+        if (kind == PushKind.VALID) {
+            failing.acceptTheHeldRequest();
+        }
+        failing.acceptTheHeldRequest();
+        closed.join();
+
+        assertThat(failing.preparedToClose).isTrue();
+        assertThat(snapshots(pipeline, failing, Instrument.SNAPSHOTS_DELIVERED)).isEqualTo(1);
     }
 
     @Test
@@ -130,10 +201,58 @@ class PipelineCloseTest {
         }
     }
 
+    /** Starts a pipeline that collects its own metrics only when the test advances the clock, or closes it. */
+    private Pipeline start(List<Exporter> backends) {
+        Pipeline pipeline = Pipeline.create(
+                new ClientTelemetryConfig(
+                        Map.of("otel.metric.export.interval", Integer.toString(OWN_METRICS_INTERVAL_MS))),
+                false,
+                (ignored, otel) -> backends,
+                new HostClock(System::currentTimeMillis, clock),
+                Math::random);
+        pipeline.start("7", "cluster");
+        return pipeline;
+    }
+
+    /** Lets one backend accept the first own metrics while the other hangs, as during a long log recovery. */
+    private Pipeline startWithAHangingRequest() {
+        failing.holdsRequests = true;
+        Pipeline pipeline = start(List.of(failing, healthy));
+        clock.advanceMillis(OWN_METRICS_INTERVAL_MS);
+        await().until(() -> !failing.held.isEmpty());
+        await().until(() -> snapshots(pipeline, healthy, Instrument.SNAPSHOTS_DELIVERED) == 1);
+        healthy.answered(Outcome.ACCEPTED, "");
+        return pipeline;
+    }
+
+    private static long snapshots(Pipeline pipeline, Backend backend, Instrument outcome) {
+        return pipeline.metrics()
+                .exporter(backend.descriptor().name())
+                .counter(outcome)
+                .total();
+    }
+
+    private enum PushKind {
+        VALID,
+        EMPTY,
+        MALFORMED;
+
+        byte[] payload() {
+            return switch (this) {
+                case VALID -> new RecordedPush("librdkafka-2.15-producer-1").push(0);
+                case EMPTY -> new byte[0];
+                case MALFORMED -> new byte[] {1, 2, 3};
+            };
+        }
+    }
+
     /** Accepts every request by default, whatever its earlier answers were. */
     private final class Backend extends TestExporter {
         private final List<ExportItem.Kind> sent = new CopyOnWriteArrayList<>();
+        private final Queue<Consumer<ExportResult>> held = new ConcurrentLinkedQueue<>();
         private volatile ExportResult result = ExportResult.accepted(0, "");
+        private volatile boolean holdsRequests;
+        private volatile boolean preparedToClose;
 
         Backend(String name) {
             super(
@@ -145,6 +264,11 @@ class PipelineCloseTest {
             reachability.answered(ExportResult.of(outcome, errorType, ""), reachability.processed(), false);
         }
 
+        void acceptTheHeldRequest() {
+            await().until(() -> !held.isEmpty());
+            held.remove().accept(ExportResult.accepted(0, ""));
+        }
+
         @Override
         public boolean accepts(ExportItem.Kind kind) {
             return kind == ExportItem.Kind.PUSH || kind == ExportItem.Kind.OWN_METRICS;
@@ -153,7 +277,16 @@ class PipelineCloseTest {
         @Override
         public void export(Batch batch, Consumer<ExportResult> onResult) {
             sent.add(batch.first().kind());
-            onResult.accept(result);
+            if (holdsRequests) {
+                held.add(onResult);
+            } else {
+                onResult.accept(result);
+            }
+        }
+
+        @Override
+        public void prepareClose() {
+            preparedToClose = true;
         }
     }
 }
